@@ -65,12 +65,11 @@ pub fn normal_quantile(p: f64) -> f64 {
     let q = p - 0.5;
     if q.abs() <= 0.425 {
         let r = 0.180_625 - q * q;
-        return q * evaluate_rational(r, &CENTRE_COEFFICIENTS);
+        return q * evaluate_rational(r, &CENTRE_QUANTILE_COEFFS);
     }
     let tail = if q < 0.0 { p } else { 1.0 - p };
     let r = sqrt(-ln(tail));
-    let x =
-        if r <= 5.0 { evaluate_rational(r - 1.6, &MIDDLE_COEFFICIENTS) } else { evaluate_rational(r - 5.0, &TAIL_COEFFICIENTS) };
+    let x = if r <= 5.0 { evaluate_rational(r - 1.6, &MIDDLE_COEFFS) } else { evaluate_rational(r - 5.0, &TAIL_COEFFS) };
     if q < 0.0 { -x } else { x }
 }
 
@@ -84,7 +83,7 @@ fn evaluate_rational(r: f64, coefficients: &Rational) -> f64 {
     above / below
 }
 
-const CENTRE_COEFFICIENTS: Rational = [
+const CENTRE_QUANTILE_COEFFS: Rational = [
     (2_509.080_928_730_122_7, 5_226.495_278_852_546),
     (33_430.575_583_588_13, 28_729.085_735_721_943),
     (67_265.770_927_008_7, 39_307.895_800_092_71),
@@ -95,7 +94,7 @@ const CENTRE_COEFFICIENTS: Rational = [
     (3.387_132_872_796_366_5, 1.0),
 ];
 
-const MIDDLE_COEFFICIENTS: Rational = [
+const MIDDLE_COEFFS: Rational = [
     (7.745_450_142_783_414e-4, 1.050_750_071_644_416_9e-9),
     (0.022_723_844_989_269_184, 5.475_938_084_995_345e-4),
     (0.241_780_725_177_450_6, 0.015_198_666_563_616_457),
@@ -106,7 +105,7 @@ const MIDDLE_COEFFICIENTS: Rational = [
     (1.423_437_110_749_683_5, 1.0),
 ];
 
-const TAIL_COEFFICIENTS: Rational = [
+const TAIL_COEFFS: Rational = [
     (2.010_334_399_292_288_1e-7, 2.044_263_103_389_939_8e-15),
     (2.711_555_568_743_487_6e-5, 1.421_511_758_316_446e-7),
     (0.001_242_660_947_388_078_4, 1.846_318_317_510_054_8e-5),

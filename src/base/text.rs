@@ -58,20 +58,20 @@ pub fn width(text: &str) -> usize {
 
 /// Columns that a letter takes of the room that a text has. An accent that joins a letter counts as one, or a thousand of them would
 /// be no text.
-fn size(letter: char) -> usize {
+fn char_width(letter: char) -> usize {
     letter.width().unwrap_or(1).max(1)
 }
 
 /// A text of at most this many columns: one that is longer loses its middle.
 pub fn shortened(text: &str, most: usize) -> Cow<'_, str> {
-    if text.len() <= most || text.chars().map(size).sum::<usize>() <= most {
+    if text.len() <= most || text.chars().map(char_width).sum::<usize>() <= most {
         return Cow::Borrowed(text);
     }
     let tail = most / 4;
     let bytes = |letters: &mut dyn Iterator<Item = char>, room: usize| -> usize {
         let mut taken = 0;
         let fits = |letter: &char| {
-            taken += size(*letter);
+            taken += char_width(*letter);
             taken <= room
         };
         letters.take_while(fits).map(char::len_utf8).sum()

@@ -68,7 +68,7 @@ pub struct Args {
 }
 
 /// Number of runs in which `--dead` looks for an effect of each value.
-const REPLICATES: u64 = 8;
+const INERT_CHECK_RUNS: u64 = 8;
 
 /// Checks the scenario, or prints the schema.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
@@ -76,7 +76,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     if args.dead {
         let name = scenario::load(path, &args.sets)?.name;
         run_options::install_handlers();
-        let baseline = Baseline::of_file(path, &args.sets, REPLICATES)?;
+        let baseline = Baseline::of_file(path, &args.sets, INERT_CHECK_RUNS)?;
         let report = InertParametersReport::new(&name, &baseline, run_options::thread_count(None), &STOP)?
             .ok_or_else(run_options::nothing_written)?;
         return Output::new(args.json, || render_inert_parameters(&report), || &report).print();

@@ -28,7 +28,7 @@ pub fn source_presets() -> impl Iterator<Item = &'static Preset> {
 
 /// One place in each scenario that uses a term: first where it was written for it, then the shortest.
 pub fn for_term(term: &Term) -> Vec<KeyExample> {
-    static FILES: LazyLock<Vec<Node>> = LazyLock::new(|| {
+    static PARSED_SCENARIOS: LazyLock<Vec<Node>> = LazyLock::new(|| {
         let read = |preset: &Preset| DeTable::parse(preset.text).expect("shipped scenarios are TOML").into_inner();
         source_presets().map(|preset| Node::new(0..0, DeValue::Table(read(preset)))).collect()
     });
@@ -53,7 +53,7 @@ pub fn for_term(term: &Term) -> Vec<KeyExample> {
         let rank = (key != term.name, !is_its_own, is_nothing, line.len());
         Some((rank, KeyExample { scenario: preset.name, path, line, shows, after }))
     };
-    let mut found: Vec<_> = source_presets().zip(FILES.iter()).filter_map(specimen).collect();
+    let mut found: Vec<_> = source_presets().zip(PARSED_SCENARIOS.iter()).filter_map(specimen).collect();
     found.sort_by_key(|(rank, _)| *rank);
     found.into_iter().map(|(_, specimen)| specimen).collect()
 }

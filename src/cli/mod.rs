@@ -127,7 +127,7 @@ verbs! {
 }
 
 /// Exit code for a wrong request.
-const WRONG_REQUEST: u8 = 2;
+const BAD_REQUEST_EXIT_CODE: u8 = 2;
 
 /// Does what the command line says.
 pub fn main() -> ExitCode {
@@ -151,11 +151,11 @@ fn parse_command_line() -> Result<(Verb, bool), clap::Error> {
 
 /// What `--version` prints after the program's name.
 fn version_text() -> &'static str {
-    static TEXT: LazyLock<String> = LazyLock::new(|| {
+    static VERSION_TEXT: LazyLock<String> = LazyLock::new(|| {
         let commit = BUILD.get().map_or("unknown", |build| build.commit);
         format!("{} (model version {MODEL_VERSION}, commit {commit})", env!("CARGO_PKG_VERSION"))
     });
-    &TEXT
+    &VERSION_TEXT
 }
 
 /// The arguments of a verb that is asked of a folder with these options, and with what it does unless it is told otherwise.
@@ -173,5 +173,5 @@ fn report_parse_error(error: &clap::Error) -> ExitCode {
     }
     // A closed pipe is the reader's way of having seen enough.
     let _ = error.print();
-    ExitCode::from(u8::try_from(error.exit_code()).unwrap_or(WRONG_REQUEST))
+    ExitCode::from(u8::try_from(error.exit_code()).unwrap_or(BAD_REQUEST_EXIT_CODE))
 }

@@ -41,7 +41,7 @@ pub struct Args {
 /// Does what the arguments say.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     if let Some(path) = &args.experiment {
-        write_new(STARTER, path)?;
+        write_new_file(STARTER, path)?;
         let scenario = path.with_file_name("partnership.toml");
         let (shown, scenario) = (path.display(), scenario.display());
         messages::say(&format!("wrote {shown}; it sweeps {scenario}, which `folkmoot new partnership {scenario}` writes"));
@@ -58,7 +58,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         return Err(Failure::wrong("the command line", &format!("`{name}`"), expected, hint));
     };
     let path = args.path.clone().unwrap_or_else(|| PathBuf::from(file.file_name()));
-    write_new(&file.text(), &path)?;
+    write_new_file(&file.text(), &path)?;
     if let Some(scenario) = file.scenario() {
         write_scenario(scenario, &path).inspect_err(|_| drop(fs::remove_file(&path)))?;
     }
@@ -85,7 +85,7 @@ fn write_scenario(scenario: &Shipped, experiment: &Path) -> Result<(), Failure> 
             messages::say(&format!("warning: the experiment will use the existing {shown}, which differs from the shipped one"))
         }
         _ => {
-            write_new(&scenario.text(), &path)?;
+            write_new_file(&scenario.text(), &path)?;
             messages::say(&format!("wrote {shown}, the scenario of the experiment"));
         }
     }
@@ -108,7 +108,7 @@ fn render_section((folder, kind, heading): (&'static str, Kind, &str)) -> String
 }
 
 /// Writes a new file. One that is already there is left alone.
-fn write_new(text: &str, path: &Path) -> Result<(), Failure> {
+fn write_new_file(text: &str, path: &Path) -> Result<(), Failure> {
     let place = path.display().to_string();
     File::create_new(path).and_then(|mut file| file.write_all(text.as_bytes())).map_err(|error| match error.kind() {
         ErrorKind::AlreadyExists => {

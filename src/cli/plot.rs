@@ -41,7 +41,7 @@ pub struct Args {
     #[arg(value_name = "DIR")]
     folder: PathBuf,
     /// Kinds of plot [default: all that fit the design]
-    #[arg(long = "kind", value_name = "KIND,...", value_delimiter = ',', value_parser = parse_kind)]
+    #[arg(long = "kind", value_name = "KIND,...", value_delimiter = ',', value_parser = parse_plot_kind)]
     kinds: Vec<Kind>,
     /// Ids of the metrics, at most six in one plot [default: those that the experiment reports]
     #[arg(long = "metric", value_name = "ID,...", value_delimiter = ',')]
@@ -60,7 +60,7 @@ pub struct Args {
     pub json: bool,
 }
 
-fn parse_kind(text: &str) -> Result<Kind, String> {
+fn parse_plot_kind(text: &str) -> Result<Kind, String> {
     let found = Kind::ALL.into_iter().find(|kind| kind.word() == text);
     found.ok_or_else(|| format!("expected one of {}", Kind::ALL.map(|kind| kind.word()).join(", ")))
 }

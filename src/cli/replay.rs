@@ -64,24 +64,24 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     run_options::install_handlers();
     if args.trace {
         let Some((point, replicate)) = locate_run(&origin, &row, &STOP)? else { return Ok(ExitCode::from(130)) };
-        note_other_model(&origin);
+        note_version_mismatch(&origin);
         let scenario = Scenario { name: origin.manifest.name.clone(), ..origin.plan.points[point].scenario.clone() };
         return messages::print(&trace_text::render_trace(&scenario, replicate, &args.narrow, args.json)?);
     }
     let Some(report) = ReplayReport::new(&origin, &row, &STOP)? else { return Ok(ExitCode::from(130)) };
-    note_other_model(&origin);
-    Output::new(args.json, || render(args, &origin, row.line, &report), || &report).print()?;
+    note_version_mismatch(&origin);
+    Output::new(args.json, || render_replay(args, &origin, row.line, &report), || &report).print()?;
     Ok(if report.same { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
-fn note_other_model(origin: &Origin) {
+fn note_version_mismatch(origin: &Origin) {
     if !origin.same_version() {
         let model = origin.manifest.describe_model();
         messages::say(&format!("note: this run is a result of {model}; the model of this build gives the same values"));
     }
 }
 
-fn render(args: &Args, origin: &Origin, line: u64, report: &ReplayReport) -> String {
+fn render_replay(args: &Args, origin: &Origin, line: u64, report: &ReplayReport) -> String {
     let id = &report.run_id;
     let mut text = format!("{}, run {id}: replicate {} of point {}\n", origin.manifest.name, report.replicate, report.point);
     text.extend(report.axes.iter().map(|(path, value)| format!("  {path} = {value}\n")));

@@ -7,7 +7,7 @@ pub struct Shipped {
     /// Its folder below `scenarios/`: empty, or ending in a slash.
     folder: &'static str,
     /// Its file name in that folder.
-    file: &'static str,
+    base_name: &'static str,
     /// Its name for `folkmoot new`, and its original text.
     pub preset: Preset,
 }
@@ -72,7 +72,7 @@ impl Shipped {
         if let Some((path, scenario)) = self.scenario_path().zip(self.scenario()) {
             text = text.replace(&format!("\"{path}\""), &format!("\"{}\"", scenario.file_name()));
         }
-        let repository_path = |file: &Shipped| format!("scenarios/{}{}", file.folder, file.file);
+        let repository_path = |file: &Shipped| format!("scenarios/{}{}", file.folder, file.base_name);
         FILES.iter().fold(text, |text, other| text.replace(&repository_path(other), &other.file_name()))
     }
 

@@ -1,6 +1,6 @@
 //! `folkmoot validate`: checks Folkmoot against published numbers.
 
-use super::{Failure, Output, WRONG_REQUEST, number_format};
+use super::{BAD_REQUEST_EXIT_CODE, Failure, Output, number_format};
 use crate::report::validate::ValidateReport;
 use crate::validate::{Mismatch, VectorError};
 use folkmoot_model::input::{Limit, TooLarge};
@@ -52,13 +52,13 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let malformed =
         |error: &VectorError| Failure::wrong(&format!("{file}: {}", error.place), &error.found, &error.expected, &error.hint);
     let report = ValidateReport::new(&text).map_err(|error| malformed(&error))?;
-    Output::new(args.json, || render(&report), || &report).print()?;
+    Output::new(args.json, || render_report(&report), || &report).print()?;
     let invalid: Vec<&VectorError> = report.kinds.iter().flat_map(|kind| &kind.refused).collect();
     invalid.iter().filter(|_| !args.json).for_each(|error| _ = malformed(error).tell(false));
-    Ok(ExitCode::from(if invalid.is_empty() { u8::from(report.failed > 0) } else { WRONG_REQUEST }))
+    Ok(ExitCode::from(if invalid.is_empty() { u8::from(report.failed > 0) } else { BAD_REQUEST_EXIT_CODE }))
 }
 
-fn render(ValidateReport { kinds, passed, failed, not_covered }: &ValidateReport) -> String {
+fn render_report(ValidateReport { kinds, passed, failed, not_covered }: &ValidateReport) -> String {
     let header = ["kind", "checked against", "passed", "failed", "not covered", ""].map(str::to_owned);
     let rows = kinds.iter().map(|kind| {
         let count = |n: usize| if n == 0 { "-".to_owned() } else { n.to_string() };

@@ -2,7 +2,7 @@
 
 use super::number_format::{more_line, prefixed};
 use super::run_options::{self, STOP};
-use super::{Failure, Output, WRONG_REQUEST};
+use super::{BAD_REQUEST_EXIT_CODE, Failure, Output};
 use crate::experiment::origin::Origin;
 use crate::experiment::verify::{Difference, Files, VerifyRequest};
 use crate::folder::Manifest;
@@ -58,7 +58,7 @@ pub struct Args {
 }
 
 /// Maximum number of differing rows that are listed.
-const MAX_LISTED: usize = 5;
+const MAX_LISTED_MISMATCHES: usize = 5;
 
 /// Verifies the folder.
 ///
@@ -70,16 +70,16 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let threads = run_options::thread_count(args.threads);
     let request = VerifyRequest { origin: &origin, sample: args.sample, seed: args.seed, threads };
     let report = VerifyReport::new(&request, &STOP)?.ok_or_else(run_options::nothing_written)?;
-    Output::new(args.json, || render(&report, &origin.manifest, args.seed), || &report).print()?;
+    Output::new(args.json, || render_report(&report, &origin.manifest, args.seed), || &report).print()?;
     Ok(match (report.files, report.differing.is_empty()) {
         (Files::Changed, _) => ExitCode::FAILURE,
         (_, true) => ExitCode::SUCCESS,
         (_, false) if report.same_model => ExitCode::FAILURE,
-        (_, false) => ExitCode::from(WRONG_REQUEST),
+        (_, false) => ExitCode::from(BAD_REQUEST_EXIT_CODE),
     })
 }
 
-fn render(report: &VerifyReport, manifest: &Manifest, seed: u64) -> String {
+fn render_report(report: &VerifyReport, manifest: &Manifest, seed: u64) -> String {
     let mut text = format!("{}: `{}`, {}\n", report.folder, report.name, report.status);
     if !report.same_model {
         text +=
@@ -104,9 +104,9 @@ fn render(report: &VerifyReport, manifest: &Manifest, seed: u64) -> String {
     if report.left_out > 0 {
         text += &format!("         {} of the sample exceeded the time limit and were skipped\n", report.left_out);
     }
-    for row in report.differing.iter().take(MAX_LISTED) {
+    for row in report.differing.iter().take(MAX_LISTED_MISMATCHES) {
         let Difference { line, column, found, expected, .. } = &row.difference;
         text += &format!("\nline {line}, column {column}: expected `{expected}`, found `{found}`\n  {}\n", row.replay);
     }
-    text + &prefixed("\n", &more_line(report.differing.len(), MAX_LISTED, "more"))
+    text + &prefixed("\n", &more_line(report.differing.len(), MAX_LISTED_MISMATCHES, "more"))
 }

@@ -121,10 +121,17 @@ pub fn procedures(scenario: &Scenario) -> Vec<Procedure> {
             sources.retain(|source| Some(*source) != hostile);
         }
         let may_be_free = sources.iter().any(|source| scenario.sources[source.idx()].cost.median() <= 0.0);
-        for band in bands(&kind.route).into_iter().filter(|band| may_be_free || band.at_most != Some(Money(0))) {
+        for cost_band in bands(&kind.route).into_iter().filter(|cost_band| may_be_free || cost_band.at_most != Some(Money(0))) {
             let mut cases = Vec::new();
             for &source in &sources {
-                let motion = ProposalCase { scenario, world: sim.world(), route: &kind.route, source, band, proposer: None };
+                let motion = ProposalCase {
+                    scenario,
+                    world: sim.world(),
+                    route: &kind.route,
+                    proposal_source: source,
+                    cost_band,
+                    proposer: None,
+                };
                 let stages = motion.compound_game(false).0;
                 let is_own = stages.iter().any(|(stage, _)| kind.route[stage.idx()].decider == Decider::OwnCell);
                 let own = is_own.then_some(scenario.sources[source.idx()].body);
@@ -132,7 +139,7 @@ pub fn procedures(scenario: &Scenario) -> Vec<Procedure> {
             }
             cases.sort_by_key(|(own, motion)| (motion.proposer, *own));
             cases.dedup_by_key(|(own, motion)| (motion.proposer, *own));
-            all.extend(cases.iter().map(|(own, motion)| motion.procedure(*own)));
+            all.extend(cases.iter().map(|(own, motion)| motion.analyse_procedure(*own)));
         }
     }
     all
@@ -185,24 +192,25 @@ struct ProposalCase<'w> {
     scenario: &'w Scenario,
     world: &'w World<'w>,
     route: &'w Route,
-    source: SourceId,
-    band: CostBand,
+    proposal_source: SourceId,
+    cost_band: CostBand,
     proposer: Option<PartyId>,
 }
 
 impl ProposalCase<'_> {
-    fn procedure(&self, own: Option<BodyId>) -> Procedure {
-        let (stages, control) = self.find_control(false);
-        let is_elected = stages.iter().any(|stage| self.body_election(*stage).is_some());
+    fn analyse_procedure(&self, own: Option<BodyId>) -> Procedure {
+        let (stages, control) = self.find_coalitions(false);
+        let is_elected = stages.iter().any(|stage| self.election_rule(*stage).is_some());
         let mut notes: Vec<&str> = stages.iter().flat_map(|stage| self.stage_assumptions(*stage)).collect();
         notes.sort_unstable();
         notes.dedup();
-        let (kind, by_election) = (self.scenario.sources[self.source.idx()].kind, is_elected.then(|| self.find_control(true).1));
+        let (kind, by_election) =
+            (self.scenario.sources[self.proposal_source.idx()].kind, is_elected.then(|| self.find_coalitions(true).1));
         let bypassed = stages.iter().copied().filter(|stage| self.is_bypassed_by_lapse(*stage)).collect();
-        Procedure { kind, band: self.band, own, proposer: self.proposer, stages, bypassed, notes, control, by_election }
+        Procedure { kind, band: self.cost_band, own, proposer: self.proposer, stages, bypassed, notes, control, by_election }
     }
 
-    fn find_control(&self, electors_play: bool) -> (Vec<StageId>, Result<Control, &'static str>) {
+    fn find_coalitions(&self, electors_play: bool) -> (Vec<StageId>, Result<Control, &'static str>) {
         let (stages, game) = self.compound_game(electors_play);
         let players = |(stage, assembly): &(StageId, Assembly)| match &assembly.seating {
             Seating::Election(election, electors) => Some((election.by, electors.clone())),
@@ -224,8 +232,8 @@ impl ProposalCase<'_> {
     /// The stages that it may enter with who sits there, and their game.
     fn compound_game(&self, electors_play: bool) -> (Vec<(StageId, Assembly)>, Result<Compound, &'static str>) {
         let mut stages = Vec::new();
-        let game = Compound::of(self.route, self.band.cost(), &mut |stage| {
-            let assembly = self.stage_assembly(stage, electors_play);
+        let game = Compound::of(self.route, self.cost_band.cost(), &mut |stage| {
+            let assembly = self.stage_participants(stage, electors_play);
             stages.push((stage, assembly.clone()));
             assembly
         });
@@ -233,12 +241,12 @@ impl ProposalCase<'_> {
         (stages, game)
     }
 
-    fn stage_assembly(&self, id: StageId, electors_play: bool) -> Assembly {
+    fn stage_participants(&self, id: StageId, electors_play: bool) -> Assembly {
         let (stage, chairs) = (&self.route[id.idx()], self.world.seats());
-        let row = chairs.row_of(self.source, id);
+        let row = chairs.row_of(self.proposal_source, id);
         let holders = chairs.holders(row, self.world.parties().active()).take(chairs.row(row).electorate.seats as usize);
         let mut seats: Vec<(PartyId, Seat)> = holders.map(|(group, party, weight)| (party, Seat { group, weight })).collect();
-        if let Some((election, body)) = self.body_election(id).zip(self.deciding_body(id)).filter(|_| electors_play) {
+        if let Some((election, body)) = self.election_rule(id).zip(self.deciding_body(id)).filter(|_| electors_play) {
             let electors: Vec<PartyId> = chairs.members(election.by).collect();
             // Nobody is seated without a vote.
             let filled =
@@ -256,7 +264,7 @@ impl ProposalCase<'_> {
             let mut recusing = stages.iter().filter(|(stage, _)| self.route[stage.idx()].recuses_proposer);
             recusing.any(|(_, assembly)| assembly.seats.binary_search_by_key(party, |(holder, _)| *holder).is_ok())
         };
-        let members = self.world.seats().members(self.scenario.sources[self.source.idx()].body);
+        let members = self.world.seats().members(self.scenario.sources[self.proposal_source.idx()].body);
         let (mut recused, others): (Vec<PartyId>, Vec<PartyId>) = members.partition(stays_out);
         recused.dedup_by_key(|party| self.scenario.group_of(*party));
         (recused.is_empty() || !others.is_empty()).then_some(None).into_iter().chain(recused.into_iter().map(Some)).collect()
@@ -265,10 +273,10 @@ impl ProposalCase<'_> {
     /// The body that is asked in a stage.
     fn deciding_body(&self, stage: StageId) -> Option<BodyId> {
         let Stage { decider, mechanism, .. } = &self.route[stage.idx()];
-        decider.body(self.scenario.sources[self.source.idx()].body).filter(|_| mechanism.asks() != Asks::Nothing)
+        decider.body(self.scenario.sources[self.proposal_source.idx()].body).filter(|_| mechanism.asks() != Asks::Nothing)
     }
 
-    fn body_election(&self, stage: StageId) -> Option<Election> {
+    fn election_rule(&self, stage: StageId) -> Option<Election> {
         self.scenario.bodies[self.deciding_body(stage)?.idx()].elected
     }
 
@@ -276,7 +284,7 @@ impl ProposalCase<'_> {
     fn is_bypassed_by_lapse(&self, id: StageId) -> bool {
         let (stage, seats) = (&self.route[id.idx()], self.world.seats());
         let silence =
-            Facts { elapsed: Ticks(u32::MAX), ..Facts::all_spoken(seats.row(seats.row_of(self.source, id)).electorate) };
+            Facts { elapsed: Ticks(u32::MAX), ..Facts::all_spoken(seats.row(seats.row_of(self.proposal_source, id)).electorate) };
         let goes_on = matches!(stage.on_lapse, Next::Escalate(_) | Next::Continue) && stage.on_lapse != stage.on_block;
         goes_on && stage.ending(&silence) != Some(Ending::Pass)
     }
@@ -290,7 +298,7 @@ impl ProposalCase<'_> {
             (stage.mechanism.delegation().is_some(), "no votes are delegated"),
             (stage.mechanism.draws(0).is_some(), "nobody appeals to a larger jury"),
             (self.scenario.panel(stage, 0).is_some(), "indices are means over all panels that may be drawn"),
-            (self.body_election(id).is_some(), "seats as first elected"),
+            (self.election_rule(id).is_some(), "seats as first elected"),
             (self.is_bypassed_by_lapse(id), "nobody withholds a vote to let a stage lapse"),
             (revises, "a revision changes nobody's mind"),
             (self.scenario.organisation.protest.is_some(), "no protest delays the proposal"),

@@ -24,15 +24,15 @@ use folkmoot_base::units::{Money, SourceId};
 pub struct Simulation<'s> {
     world: World<'s>,
     intents: Vec<Intent>,
-    votes: Vec<u64>,
-    wanted: Vec<(f64, usize)>,
+    election_votes: Vec<u64>,
+    preference_buffer: Vec<(f64, usize)>,
 }
 
 impl<'s> Simulation<'s> {
     /// Replicate `replicate` of a scenario, before its first tick.
     pub fn new(scenario: &'s Scenario, replicate: u64) -> Simulation<'s> {
         let world = World::empty(scenario, replicate);
-        let mut sim = Simulation { world, intents: Vec::new(), votes: Vec::new(), wanted: Vec::new() };
+        let mut sim = Simulation { world, intents: Vec::new(), election_votes: Vec::new(), preference_buffer: Vec::new() };
         sim.reset(replicate);
         sim
     }
@@ -41,7 +41,7 @@ impl<'s> Simulation<'s> {
     /// capture by control; all else happens as before.
     #[must_use]
     pub fn without_pivots(mut self) -> Simulation<'s> {
-        self.world.skip_pivots();
+        self.world.disable_pivotality();
         self
     }
 
@@ -65,19 +65,19 @@ impl<'s> Simulation<'s> {
             return false;
         }
         self.world.begin_tick();
-        self.arrive();
-        self.decide();
+        self.run_arrival_phase();
+        self.run_decision_phase();
         order(&mut self.intents);
-        self.world.apply(&self.intents);
-        self.world.judge_touched();
+        self.world.apply_intents(&self.intents);
+        self.world.evaluate_changed_stages();
         // Members of bodies that have let something pass today may tell others what they saw in it, before it is carried out.
-        self.ask(agents::speak_up);
-        self.world.execute();
-        self.world.work();
-        self.leave();
-        self.world.update_locks();
-        self.world.watch_for_capture();
-        self.check();
+        self.collect_and_apply(agents::speak_up);
+        self.world.execute_accepted();
+        self.world.advance_cell_work();
+        self.run_exit_phase();
+        self.world.update_deadlocks();
+        self.world.detect_capture();
+        self.assert_invariants();
         self.world.end_tick();
         true
     }
@@ -92,23 +92,23 @@ impl<'s> Simulation<'s> {
         self.world.events()
     }
 
-    fn arrive(&mut self) {
-        self.recall();
+    fn run_arrival_phase(&mut self) {
+        self.hold_recall_votes();
         self.hold_elections();
-        self.world.pay_tranches();
+        self.world.pay_in_due_tranches();
         self.world.refill_budgets();
-        self.world.weigh_leverage();
-        self.world.fade_reputation();
+        self.world.update_funder_influence();
+        self.world.decay_reputation();
         self.world.step_protest();
-        self.world.drift();
-        self.world.discover();
+        self.world.advance_random_walks();
+        self.world.discover_due_thefts();
         self.world.admit_waiting();
-        self.world.plot();
-        self.world.update_locks();
+        self.world.run_adversary_turn();
+        self.world.update_deadlocks();
         for source in 0..self.world.scenario().sources.len() {
             let source = SourceId::at(source);
             while let Some(idea) = self.world.next_idea(source) {
-                self.bring_forward(idea);
+                self.consider_submitting(idea);
             }
         }
         self.world.advance_stage_clocks();
@@ -116,64 +116,64 @@ impl<'s> Simulation<'s> {
 
     /// Elections whose day it is, one body after the other.
     fn hold_elections(&mut self) {
-        while let Some(body) = self.world.next_election() {
-            agents::elect(View::of(&self.world), body, &mut self.votes);
-            self.world.seat(body, &self.votes);
+        while let Some(body) = self.world.next_electing_body() {
+            agents::elect(View::new(&self.world), body, &mut self.election_votes);
+            self.world.seat_winners(body, &self.election_votes);
         }
     }
 
     /// Those who elect a body are asked whether they want another, where they may.
-    fn recall(&mut self) {
+    fn hold_recall_votes(&mut self) {
         for place in 0..self.world.scenario().bodies.len() {
-            if let Some((body, elected)) = self.world.asks_for_recall(place) {
-                let unhappy = agents::want_recall(View::of(&self.world), elected.by);
-                self.world.recall(body, elected, unhappy);
+            if let Some((body, elected)) = self.world.due_recall_vote(place) {
+                let unhappy = agents::want_recall(View::new(&self.world), elected.by);
+                self.world.resolve_recall_vote(body, elected, unhappy);
             }
         }
     }
 
-    fn bring_forward(&mut self, idea: Idea) {
-        let view = View::of(&self.world);
+    fn consider_submitting(&mut self, idea: Idea) {
+        let view = View::new(&self.world);
         let idea = agents::shade(view, idea);
         let source = &self.world.scenario().sources[idea.source.idx()];
-        let may = self.world.takes_proposals() && self.world.has_backing(source.kind, false);
+        let may = self.world.accepts_submissions() && self.world.has_token_backing(source.kind, false);
         if may && (!source.selective || agents::wants_to_submit(view, &idea)) {
-            self.world.submit(&idea, Money(0), false);
+            self.world.submit_proposal(&idea, Money(0), false);
         } else {
-            self.world.keep_back(&idea);
+            self.world.withhold_idea(&idea);
         }
     }
 
-    fn decide(&mut self) {
-        self.world.read();
-        self.world.ask_again();
-        self.world.meet();
-        self.world.call_judges();
-        let view = View::of(&self.world);
-        agents::decide(view, self.world.fresh(), self.world.hearings(), &mut self.intents);
-        agents::choose(view, &mut self.wanted, &mut self.intents);
+    fn run_decision_phase(&mut self) {
+        self.world.process_daily_reading();
+        self.world.prompt_ballot_review();
+        self.world.hold_meetings();
+        self.world.start_due_hearings();
+        let view = View::new(&self.world);
+        agents::decide(view, self.world.finished_reads(), self.world.hearings(), &mut self.intents);
+        agents::choose(view, &mut self.preference_buffer, &mut self.intents);
     }
 
     /// Asks everybody about one thing, and carries out what they want.
-    fn ask(&mut self, about: fn(View, &mut Vec<Intent>)) {
+    fn collect_and_apply(&mut self, about: fn(View, &mut Vec<Intent>)) {
         self.intents.clear();
-        about(View::of(&self.world), &mut self.intents);
-        self.world.apply(&self.intents);
+        about(View::new(&self.world), &mut self.intents);
+        self.world.apply_intents(&self.intents);
     }
 
-    fn leave(&mut self) {
-        self.world.forget_departures();
-        if self.world.asks_about_protest() {
-            self.ask(agents::decide_to_protest);
+    fn run_exit_phase(&mut self) {
+        self.world.decay_exit_contagion();
+        if self.world.should_consider_protest() {
+            self.collect_and_apply(agents::decide_to_protest);
         }
-        if self.world.asks_about_leaving() {
-            self.ask(agents::decide_to_leave);
+        if self.world.should_consider_exits() {
+            self.collect_and_apply(agents::decide_to_leave);
             self.world.open_fork();
         }
-        self.world.let_go();
+        self.world.process_due_exits();
     }
 
-    fn check(&self) {
+    fn assert_invariants(&self) {
         if let Err(breach) = self.world.check() {
             let Scenario { name, seed, .. } = self.world.scenario();
             let (replicate, tick) = (self.world.replicate(), self.world.now().0);

@@ -6,7 +6,7 @@ use std::io::{self, ErrorKind, Read};
 use std::path::Path;
 
 /// Bytes in a megabyte.
-const MB: u64 = 1_000_000;
+const BYTES_PER_MB: u64 = 1_000_000;
 
 /// Rows of a table of members or seats, not counting blank rows. All tables of one scenario share this limit.
 pub const MAX_ROWS: usize = 500_000;
@@ -18,7 +18,7 @@ pub const MAX_CELLS: usize = 3_000_000;
 pub const MAX_CELL_BYTES: usize = 200_000;
 
 /// Tables of a TOML file, inline ones included. Each takes up to 2 kB once it is parsed, however short its text.
-const MAX_TABLES: usize = 100_000;
+const MAX_TOML_TABLES: usize = 100_000;
 
 /// The size limit of one kind of file.
 #[derive(Clone, Copy, Debug)]
@@ -59,7 +59,7 @@ impl Limit {
     /// # Errors
     /// When the file cannot be read, and with a [`TooLarge`] inside when it exceeds the limit.
     pub fn read(self, path: &Path) -> io::Result<Vec<u8>> {
-        let max = self.megabytes * MB;
+        let max = self.megabytes * BYTES_PER_MB;
         let too_large = |found: String| {
             let expected = format!("a file of at most {} MB", self.megabytes);
             io::Error::new(ErrorKind::FileTooLarge, TooLarge { expected, found, hint: self.hint })
@@ -91,8 +91,8 @@ pub fn read_toml(path: &Path) -> io::Result<String> {
     let limit = Limit::of_toml(path);
     let (text, _) = decode(limit.read(path)?).map_err(|found| io::Error::new(ErrorKind::InvalidData, found))?;
     // A stored scenario has a table for each member.
-    let max = MAX_TABLES + if limit.megabytes == Limit::STORED.megabytes { MAX_ROWS } else { 0 };
-    match n_tables(&text) {
+    let max = MAX_TOML_TABLES + if limit.megabytes == Limit::STORED.megabytes { MAX_ROWS } else { 0 };
+    match estimate_table_count(&text) {
         found if found > max => {
             let (expected, found) = (format!("at most {max} tables"), format!("about {found}"));
             Err(io::Error::new(ErrorKind::FileTooLarge, TooLarge { expected, found, hint: limit.hint }))
@@ -102,7 +102,7 @@ pub fn read_toml(path: &Path) -> io::Result<String> {
 }
 
 /// Estimates the tables of a TOML text without parsing it: braces, headers, and the dots of keys and headers.
-fn n_tables(text: &str) -> usize {
+fn estimate_table_count(text: &str) -> usize {
     let dots = |text: &str| text.matches('.').count();
     let in_keys = text.rsplit('=').skip(1).map(|before| dots(before.rsplit(['{', ',', '\n']).next().unwrap_or_default()));
     let headers = text.lines().filter(|line| line.trim_start().starts_with('[') && !line.contains(','));

@@ -32,7 +32,7 @@ pub fn literal(text: &str) -> String {
 
 /// Returns the text as a code span. A code span has no escapes, so text that could end the span or its table cell, or that holds
 /// a tag or a link, is returned as a [`literal`] instead.
-pub(crate) fn code(text: &str) -> String {
+pub(crate) fn code_span(text: &str) -> String {
     if text.contains(['`', '|', '<']) || text.contains("](") { literal(text) } else { format!("`{}`", visible(text)) }
 }
 
@@ -58,7 +58,7 @@ mod tests {
     #[test]
     fn text_cannot_leave_its_code_span() {
         for (text, escaped) in [("[0.1, 0.2]", "`[0.1, 0.2]`"), ("a`*b*", r"a\`\*b\*"), (r"\|*b*", r"\\|\*b\*")] {
-            assert_eq!(code(text), escaped);
+            assert_eq!(code_span(text), escaped);
         }
     }
 }

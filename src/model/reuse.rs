@@ -11,7 +11,7 @@
 use std::collections::VecDeque;
 
 /// A collection whose room can be used again.
-pub(crate) trait Reuse: Default {
+pub(crate) trait ReusableBuffer: Default {
     /// Takes everything out and keeps the room.
     fn empty(&mut self);
 
@@ -23,13 +23,13 @@ pub(crate) trait Reuse: Default {
     }
 }
 
-impl<T> Reuse for Vec<T> {
+impl<T> ReusableBuffer for Vec<T> {
     fn empty(&mut self) {
         self.clear();
     }
 }
 
-impl<T> Reuse for VecDeque<T> {
+impl<T> ReusableBuffer for VecDeque<T> {
     fn empty(&mut self) {
         self.clear();
     }
@@ -43,7 +43,7 @@ macro_rules! emptied {
     };
     ($old:ident as $kind:ident: $($list:ident),*; $($whole:ident),*; ..$rest:expr) => {
         $kind {
-            $($list: $crate::reuse::Reuse::emptied(&mut $old.$list),)*
+            $($list: $crate::reuse::ReusableBuffer::emptied(&mut $old.$list),)*
             $($whole: std::mem::take(&mut $old.$whole),)*
             ..$rest
         }
@@ -51,10 +51,10 @@ macro_rules! emptied {
 }
 pub(crate) use emptied;
 
-/// Implements [`Reuse`]: these fields keep their room, and the rest is as by default.
+/// Implements [`ReusableBuffer`]: these fields keep their room, and the rest is as by default.
 macro_rules! reusable {
     ($kind:ident: $($list:ident),*) => {
-        impl $crate::reuse::Reuse for $kind {
+        impl $crate::reuse::ReusableBuffer for $kind {
             #[allow(clippy::needless_update, reason = "there may be no rest")]
             fn empty(&mut self) {
                 *self = $crate::reuse::emptied!(self as $kind: $($list),*);
@@ -73,14 +73,14 @@ macro_rules! with_defaults {
 pub(crate) use with_defaults;
 
 /// A list as long as this, with the same value everywhere, in its room.
-pub(crate) fn refilled<T: Clone>(list: &mut Vec<T>, value: T) -> Vec<T> {
+pub(crate) fn take_and_refill<T: Clone>(list: &mut Vec<T>, value: T) -> Vec<T> {
     let mut list = std::mem::take(list);
     list.fill(value);
     list
 }
 
 /// As many empty lists, in the room of these.
-pub(crate) fn emptied_each<T>(lists: &mut Vec<Vec<T>>, many: usize) -> Vec<Vec<T>> {
+pub(crate) fn take_each<T>(lists: &mut Vec<Vec<T>>, many: usize) -> Vec<Vec<T>> {
     let mut lists = std::mem::take(lists);
     lists.resize_with(many, Vec::new);
     lists.iter_mut().for_each(Vec::clear);

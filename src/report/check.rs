@@ -13,10 +13,10 @@ pub struct CheckReport {
     /// The scenario's name.
     pub name: String,
     /// Drafting flaws and other warnings.
-    #[serde(serialize_with = "problems")]
+    #[serde(serialize_with = "serialize_problems")]
     pub warnings: Vec<Problem>,
     /// Remarks that need no action.
-    #[serde(serialize_with = "problems")]
+    #[serde(serialize_with = "serialize_problems")]
     pub notes: Vec<Problem>,
     /// Paths of the stages whose participation the pilot runs could not measure.
     pub untried: Vec<String>,
@@ -65,7 +65,7 @@ impl CheckReport {
     }
 }
 
-fn problems<S: Serializer>(problems: &[Problem], serializer: S) -> Result<S::Ok, S::Error> {
+fn serialize_problems<S: Serializer>(problems: &[Problem], serializer: S) -> Result<S::Ok, S::Error> {
     serializer.collect_seq(problems.iter().map(Problem::json))
 }
 

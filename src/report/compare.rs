@@ -61,7 +61,7 @@ impl CompareReport<'_> {
     }
 
     /// Warns of metrics that are compared over some runs only.
-    pub(crate) fn warning(&self, pair: &Pair) -> Option<String> {
+    pub(crate) fn partial_warning(&self, pair: &Pair) -> Option<String> {
         let failed: u64 = pair.of.iter().map(|&which| self.comparison.failed[which]).sum();
         let ids = self.ids_where(pair, |contrast| contrast.paired.is_some_and(|of| of.n as u64 + failed < self.replicates))?;
         let caveat = "these results describe only the runs that do, which may not be typical";
@@ -78,13 +78,13 @@ impl CompareReport<'_> {
             "changed": changes.changed,
             "changes": Value::from_iter(changes.kinds().iter().map(|change| self.change_json(pair, change))),
         });
-        json!({ "a": a, "b": b, "metrics": Value::from_iter(metrics), "warning": self.warning(pair), "fates": fates })
+        json!({ "a": a, "b": b, "metrics": Value::from_iter(metrics), "warning": self.partial_warning(pair), "fates": fates })
     }
 
     fn change_json(&self, pair: &Pair, change: &Change) -> Value {
         let Change { outcomes, parted: [parted_a, parted_b], n, harmful, example } = change;
         let [from, to] = outcomes.map(|outcome| outcome.map_or("open", outcome_word));
-        let [trace_a, trace_b] = pair.of.map(|which| self.variants[which].trace(example.replicate, &example.proposal));
+        let [trace_a, trace_b] = pair.of.map(|which| self.variants[which].trace_command(example.replicate, &example.proposal));
         let example = json!({
             "replicate": example.replicate,
             "proposal": example.proposal,
@@ -101,7 +101,7 @@ impl Serialize for CompareReport<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let Comparison { standings, pairs, failed } = &self.comparison;
         let scenarios = self.variants.iter().zip(failed).map(|(variant, failed)| {
-            let command = variant.run(self.replicates);
+            let command = variant.run_command(self.replicates);
             json!({ "label": variant.label, "scenario": variant.scenario.name, "command": command, "runs_failed": failed })
         });
         let metrics = standings.iter().map(|scores| (&scores.metric.id, json!({ "n": scores.n, "best": scores.best })));

@@ -23,13 +23,13 @@ pub struct Evidence<'f> {
 
 impl Evidence<'_> {
     /// A setting in words.
-    fn describe(&self, setting: usize) -> String {
+    fn label(&self, setting: usize) -> String {
         let parts = self.levers.iter().zip(&self.settings[setting]);
         parts.map(|(name, cell)| format!("{name} = {}", shown(cell))).collect::<Vec<String>>().join(", ")
     }
 
     /// The mean of a setting, and of how many runs it is where not all have a value.
-    fn mean(&self, setting: usize) -> String {
+    fn fmt_mean(&self, setting: usize) -> String {
         let Some(summary) = self.sights[setting].summary else { return "no value".to_owned() };
         let [known, all] = self.runs[setting];
         let part = if known < all { format!(" in {known} of {all} runs") } else { String::new() };
@@ -37,7 +37,7 @@ impl Evidence<'_> {
     }
 
     /// The settings with the least and the largest mean; `None` where no run has a value.
-    fn extremes(&self) -> Option<[(usize, Summary); 2]> {
+    fn extreme_settings(&self) -> Option<[(usize, Summary); 2]> {
         let means = || self.sights.iter().enumerate().filter_map(|(setting, sight)| Some((setting, sight.summary?)));
         let by_mean = |a: &(usize, Summary), b: &(usize, Summary)| a.1.mean.total_cmp(&b.1.mean);
         Some([means().min_by(by_mean)?, means().max_by(by_mean)?])
@@ -59,7 +59,7 @@ pub fn coverage_warning(evidence: &Evidence) -> Option<String> {
     let by_share = |a: &usize, b: &usize| share(a).total_cmp(&share(b));
     let (least, most) = ((0..evidence.runs.len()).min_by(by_share)?, (0..evidence.runs.len()).max_by(by_share)?);
     let of = |setting: usize| {
-        format!("{} of {} with {}", evidence.runs[setting][0], evidence.runs[setting][1], evidence.describe(setting))
+        format!("{} of {} with {}", evidence.runs[setting][0], evidence.runs[setting][1], evidence.label(setting))
     };
     let differ = share(&most) - share(&least) > SHARE_TOLERANCE;
     let more = if differ { format!(" ({}, {})", of(least), of(most)) } else { String::new() };
@@ -85,12 +85,12 @@ pub fn has_replicates(sights: &[Sight]) -> bool {
 /// What settings do to the metric.
 fn describe_finding(evidence: &Evidence) -> String {
     let (Measure { id, unit, better, .. }, n) = (evidence.measure, evidence.sights.len());
-    let Some(ends) = evidence.extremes() else { return format!("{id}: no run has a value.") };
+    let Some(ends) = evidence.extreme_settings() else { return format!("{id}: no run has a value.") };
     if n == 1 {
-        return format!("{id}: {}.", evidence.mean(0));
+        return format!("{id}: {}.", evidence.fmt_mean(0));
     }
     let spread = || {
-        let [low, high] = ends.map(|(setting, _)| format!("{} with {}", evidence.mean(setting), evidence.describe(setting)));
+        let [low, high] = ends.map(|(setting, _)| format!("{} with {}", evidence.fmt_mean(setting), evidence.label(setting)));
         format!("{id}: from {low} to {high}.")
     };
     if !is_testable(evidence.sights) {
@@ -98,13 +98,13 @@ fn describe_finding(evidence: &Evidence) -> String {
     }
     let Some(best) = evidence.sights.iter().position(|sight| sight.best) else { return spread() };
     if evidence.sights.iter().filter(|sight| sight.summary.is_some()).count() == 1 {
-        return format!("{id}: {} with {}; the other settings have no value.", evidence.mean(best), evidence.describe(best));
+        return format!("{id}: {} with {}; the other settings have no value.", evidence.fmt_mean(best), evidence.label(best));
     }
     let all_best = evidence.sights.iter().filter(|sight| sight.best || sight.rivals).count();
     let head = format!("{id} ({} is better)", if *better == Better::Up { "higher" } else { "lower" });
-    let (words, mean) = (evidence.describe(best), evidence.mean(best));
+    let (words, mean) = (evidence.label(best), evidence.fmt_mean(best));
     let last = worst_setting(evidence)
-        .map_or_else(String::new, |last| format!("; {} is worst, {}", evidence.describe(last), evidence.mean(last)));
+        .map_or_else(String::new, |last| format!("; {} is worst, {}", evidence.label(last), evidence.fmt_mean(last)));
     match all_best {
         1 => format!("{head}: {words} is best, {mean}{last}."),
         all if all == n => {

@@ -6,8 +6,8 @@ use serde_json::{Value, json};
 
 /// Converts a seed to a number, or to a string if a reader that uses floats would round it.
 pub fn seed(seed: u64) -> Value {
-    const MAX_EXACT: u64 = 1 << 53;
-    if seed <= MAX_EXACT { json!(seed) } else { json!(seed.to_string()) }
+    const MAX_EXACT_INTEGER: u64 = 1 << 53;
+    if seed <= MAX_EXACT_INTEGER { json!(seed) } else { json!(seed.to_string()) }
 }
 
 /// [`seed`] for `#[serde(serialize_with)]`.

@@ -54,9 +54,9 @@ pub fn count(n: usize, one: &str, many: &str) -> String {
 
 /// How many of so many settings are listed on a screen: all that a reader can compare, of a sample a few to show what there is.
 pub fn n_listed(settings: usize) -> usize {
-    const MAX_LISTED_IN_FULL: usize = 60;
-    const SAMPLE_SIZE: usize = 10;
-    if settings > MAX_LISTED_IN_FULL { SAMPLE_SIZE } else { settings }
+    const MAX_SETTINGS_IN_FULL: usize = 60;
+    const N_SETTINGS_IF_TRUNCATED: usize = 10;
+    if settings > MAX_SETTINGS_IN_FULL { N_SETTINGS_IF_TRUNCATED } else { settings }
 }
 
 /// Whether numbers of a unit are read as percent.

@@ -77,7 +77,7 @@ pub fn plot_data(
     command: String,
 ) -> Result<Survey, Error> {
     let settings = &selection::group_settings(tables, by)?;
-    let (metrics, pair) = (selection::select_metrics(tables, metrics)?, front_metrics(tables, front)?);
+    let (metrics, pair) = (selection::select_metrics(tables, metrics)?, pareto_metrics(tables, front)?);
     let all = distinct(metrics.iter().copied().chain(pair.into_iter().flatten().map(|(metric, _)| metric)));
     let values = tables.values(&all)?;
     let mut responses: Vec<Response> =
@@ -140,15 +140,15 @@ fn axis_trends(tables: &Tables, metric: usize, values: &[Option<f64>]) -> Vec<Tr
 type Objective = (usize, bool);
 
 /// Candidates for the default axes of the front: throughput and power balance.
-const DEFAULT_FRONT: [[&str; 3]; 2] = [
+const DEFAULT_PARETO_METRICS: [[&str; 3]; 2] = [
     ["decisions_per_month", "delivered_value_per_month", "delay_median_days"],
     ["power_imbalance", "decisive_share_top", "harm_passed_share"],
 ];
 
 /// The metrics of the front; `None` if none is named and the tables lack the default ones.
-fn front_metrics(tables: &Tables, front: Option<&str>) -> Result<Option<[Objective; 2]>, Error> {
+fn pareto_metrics(tables: &Tables, front: Option<&str>) -> Result<Option<[Objective; 2]>, Error> {
     let Some(text) = front else {
-        let [one, other] = DEFAULT_FRONT.map(|ids| {
+        let [one, other] = DEFAULT_PARETO_METRICS.map(|ids| {
             let metric = ids.iter().find_map(|id| tables.metric(id))?;
             Some((metric, tables.metrics[metric].better.more()?))
         });

@@ -12,10 +12,16 @@ use folkmoot_base::format;
 use serde::Serialize;
 
 /// The metrics reported for every change. The first is the goal unless another is named: neither passing nor stopping everything reaches it.
-const DEFAULT_METRICS: [&str; 6] =
-    ["decision_quality", THEFT_ID, HARM_ID, "good_blocked_share", "delay_median_censored_days", "governance_hours_per_decision"];
-const THEFT_ID: &str = "drained_share";
-const HARM_ID: &str = "harm_passed_share";
+const DEFAULT_METRICS: [&str; 6] = [
+    "decision_quality",
+    THEFT_METRIC_ID,
+    HARM_METRIC_ID,
+    "good_blocked_share",
+    "delay_median_censored_days",
+    "governance_hours_per_decision",
+];
+const THEFT_METRIC_ID: &str = "drained_share";
+const HARM_METRIC_ID: &str = "harm_passed_share";
 
 /// Which rule of a scenario to change first, and what that gains and costs.
 #[derive(Serialize)]
@@ -52,7 +58,7 @@ impl<'a> RuleChangeReport<'a> {
 /// # Errors
 /// When neither higher nor lower values of the goal are better.
 pub fn rule_change_metrics(scenario: &Scenario, named: &[String]) -> Result<Vec<Column>, Error> {
-    let usual = DEFAULT_METRICS.into_iter().filter(|id| *id != THEFT_ID || scenario.organisation.adversary.is_some());
+    let usual = DEFAULT_METRICS.into_iter().filter(|id| *id != THEFT_METRIC_ID || scenario.organisation.adversary.is_some());
     let (ids, columns) = (distinct(named.iter().map(String::as_str).chain(usual)), Columns::of(scenario));
     let metrics: Vec<Column> = ids.iter().filter_map(|id| columns.all().find(|column| column.id == *id).cloned()).collect();
     if metrics[0].better == Better::Neither {
@@ -105,7 +111,7 @@ pub fn metric_effects<'a>(request: &ReformRequest<'a>, reform: &'a Reform) -> im
 
 /// Names a metric. `run` separates honest harm from theft; here they are one number.
 pub fn metric_name(request: &ReformRequest, metric: &Column) -> String {
-    let has_thefts = metric.id == HARM_ID && request.scenario.organisation.adversary.is_some();
+    let has_thefts = metric.id == HARM_METRIC_ID && request.scenario.organisation.adversary.is_some();
     name(&metric.id) + if has_thefts { ", thefts included" } else { "" }
 }
 

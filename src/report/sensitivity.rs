@@ -67,7 +67,7 @@ pub fn describe_finding(answer: &Sensitivity, finding: &Dependence) -> String {
             None if finding.runs[0] < finding.runs[1] => {
                 format!("{id}{at}: too few {} have values to estimate its sensitivity\n", answer.size.1)
             }
-            _ => format!("{id}{at} depends significantly on none of the {n} inputs{}\n", sample_clause(answer, most)),
+            _ => format!("{id}{at} depends significantly on none of the {n} inputs{}\n", sample_size_clause(answer, most)),
         };
     };
     // Inputs that move together are named once.
@@ -82,7 +82,7 @@ pub fn describe_finding(answer: &Sensitivity, finding: &Dependence) -> String {
         1 => format!("; 1 of {n} inputs has no significant effect"),
         silent => format!("; {silent} of {n} inputs have no significant effect"),
     };
-    let best = effect_size(finding, estimate) + &sample_clause(answer, Some(estimate.n));
+    let best = format_effect_size(finding, estimate) + &sample_size_clause(answer, Some(estimate.n));
     format!("{id}{at} depends most on {}: {best}{then}{rest}\n", input_name(answer, finding, *first))
 }
 
@@ -99,7 +99,7 @@ fn input_name(answer: &Sensitivity, finding: &Dependence, input: usize) -> Strin
 }
 
 /// How many walks, samples or points have values, where not all do.
-fn sample_clause(answer: &Sensitivity, n: Option<usize>) -> String {
+fn sample_size_clause(answer: &Sensitivity, n: Option<usize>) -> String {
     let (all, what) = answer.size;
     n.filter(|n| *n < all).map_or_else(String::new, |n| format!(" in {n} of {all} {what}"))
 }
@@ -124,7 +124,7 @@ pub fn finding_warnings(answer: &Sensitivity, finding: &Dependence) -> Vec<Strin
 }
 
 /// Formats the estimate that makes an input significant.
-fn effect_size(finding: &Dependence, estimate: &Estimate) -> String {
+fn format_effect_size(finding: &Dependence, estimate: &Estimate) -> String {
     let describe = |unit: Unit, suffix: &str| value(unit, estimate.value) + suffix + &interval_text(unit, estimate);
     match estimate.measure {
         Measure::MuStar => describe(finding.unit(), &format!("{} over its range", difference_suffix(finding.unit()))),

@@ -14,7 +14,7 @@ const NOTABLE_SHARE: f64 = 0.2;
 
 /// The priority of a remark, lowest first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Priority {
+enum RemarkPriority {
     Routine,
     Idle,
     Obstacle,
@@ -37,7 +37,7 @@ pub fn highlights(scenario: &Scenario, stages: &[StageTotals]) -> Option<String>
     };
     let mut remarks: Vec<_> = stages_with_totals(scenario, stages).filter_map(describe).collect();
     remarks.sort_by_key(|(priority, size, _)| std::cmp::Reverse((*priority, *size)));
-    remarks.truncate(if remarks.get(1).is_some_and(|second| second.0 == Priority::Obstacle) { 2 } else { 1 });
+    remarks.truncate(if remarks.get(1).is_some_and(|second| second.0 == RemarkPriority::Obstacle) { 2 } else { 1 });
     let sentences: Vec<String> = remarks.into_iter().map(|(.., words)| words).collect();
     Some(match runs {
         _ if sentences.is_empty() => "No stage stands out.".to_owned(),
@@ -72,22 +72,26 @@ pub fn stages_with_totals<'a>(
 }
 
 /// Returns the remark on a stage, with the number of proposals that it concerns.
-fn stage_remark(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Option<(Priority, u64, String)> {
+fn stage_remark(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Option<(RemarkPriority, u64, String)> {
     let counts = &totals.counts;
     if let Some((size, words)) = main_obstacle(scenario, stage, totals) {
-        return Some((Priority::Obstacle, size, words));
+        return Some((RemarkPriority::Obstacle, size, words));
     }
     let [harmful, good] = harmful_and_good_ended(counts);
     if counts.came_in == 0 {
-        Some((Priority::Routine, 0, "no proposal ever arrived".to_owned()))
+        Some((RemarkPriority::Routine, 0, "no proposal ever arrived".to_owned()))
     } else if stage.mechanism.asks() == Asks::Nothing || harmful == 0 {
         None
     } else if counts.passed == counts.ended() {
-        let words = format!("nothing was ever stopped, though {} proposals did harm", part_of(harmful, counts.passed));
-        Some((Priority::Idle, harmful, words))
+        let words = format!("nothing was ever stopped, though {} proposals did harm", fmt_part_of(harmful, counts.passed));
+        Some((RemarkPriority::Idle, harmful, words))
     } else {
-        let (harmful_passed, good_passed) = (part_of(counts.passed_harmful, harmful), part_of(counts.passed_good, good));
-        Some((Priority::Routine, harmful, format!("{harmful_passed} harmful proposals passed, and {good_passed} good ones")))
+        let (harmful_passed, good_passed) = (fmt_part_of(counts.passed_harmful, harmful), fmt_part_of(counts.passed_good, good));
+        Some((
+            RemarkPriority::Routine,
+            harmful,
+            format!("{harmful_passed} harmful proposals passed, and {good_passed} good ones"),
+        ))
     }
 }
 
@@ -99,12 +103,12 @@ fn main_obstacle(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Op
     let (rule, ended, [_, good]) = (&stage.mechanism, counts.ended(), harmful_and_good_ended(counts));
     let quorum = describe_quorum(rule.shares().iter().find(|(key, ..)| *key == "quorum").map(|(_, share, _)| *share));
     let by_quorum = match missed_quorum == ended {
-        true => format!("{quorum} let {} pass", part_of(0, ended)),
-        false => format!("{} proposals missed {quorum}, and {} passed", part_of(missed_quorum, ended), count_or_none(passed)),
+        true => format!("{quorum} let {} pass", fmt_part_of(0, ended)),
+        false => format!("{} proposals missed {quorum}, and {} passed", fmt_part_of(missed_quorum, ended), count_or_none(passed)),
     };
     let is_notable = |part: u64, whole: u64| part > 0 && part as f64 >= NOTABLE_SHARE * whole as f64;
     let of_meetings = describe_quorum(deciding_body(scenario, stage).and_then(|body| body.meets.as_ref()?.quorum));
-    let meetings = format!("{} meetings missed {of_meetings}", part_of(counts.meetings_inquorate, counts.meetings));
+    let meetings = format!("{} meetings missed {of_meetings}", fmt_part_of(counts.meetings_inquorate, counts.meetings));
     let is_inquorate = is_notable(counts.meetings_inquorate, counts.meetings);
     let why = if is_inquorate { format!("{meetings}, and ") } else { String::new() };
     let patience = stage.lapses_after.map_or_else(String::new, |time| length(scenario.clock, time));
@@ -112,13 +116,13 @@ fn main_obstacle(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Op
     let when_stopped = describe_next(scenario, totals, stage.on_block);
     let too_narrow = "had more for than against, but not the required majority";
     let causes = [
-        (stopped_good, good, format!("{} good proposals were {when_stopped}", part_of(stopped_good, good))),
+        (stopped_good, good, format!("{} good proposals were {when_stopped}", fmt_part_of(stopped_good, good))),
         (missed_quorum, ended, by_quorum),
-        (expired, ended, format!("{why}{} proposals lapsed undecided after {patience}", part_of(expired, ended))),
-        (others, ended, format!("{} proposals lapsed, as they do when {}", part_of(others, ended), rule.lapses_as())),
-        (open, came_in, format!("{why}{} proposals were still undecided at the end", part_of(open, came_in))),
-        (queued, sent, format!("{} proposals were still waiting for their turn at the end", part_of(queued, sent))),
-        (missed_majority, ended, format!("{} proposals {too_narrow}", part_of(missed_majority, ended))),
+        (expired, ended, format!("{why}{} proposals lapsed undecided after {patience}", fmt_part_of(expired, ended))),
+        (others, ended, format!("{} proposals lapsed, as they do when {}", fmt_part_of(others, ended), rule.lapses_as())),
+        (open, came_in, format!("{why}{} proposals were still undecided at the end", fmt_part_of(open, came_in))),
+        (queued, sent, format!("{} proposals were still waiting for their turn at the end", fmt_part_of(queued, sent))),
+        (missed_majority, ended, format!("{} proposals {too_narrow}", fmt_part_of(missed_majority, ended))),
     ];
     // That good proposals were stopped names no cause: it gives way where the majority is one.
     let causes = causes.into_iter().skip(usize::from(is_notable(missed_majority, ended)));
@@ -152,7 +156,7 @@ fn count_or_none(n: u64) -> String {
 }
 
 /// `none of 78`, `5 of 78`, `all 78`.
-fn part_of(part: u64, whole: u64) -> String {
+fn fmt_part_of(part: u64, whole: u64) -> String {
     match whole {
         0 => "no".to_owned(),
         2 if part == whole => "both".to_owned(),

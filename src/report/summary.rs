@@ -37,7 +37,7 @@ impl<'a> SummaryReport<'a> {
         };
         let question = Question { baseline: chosen.unwrap_or(0), zone };
         let metrics = selection::select_metrics(tables, metrics)?;
-        let answers = answer_each(tables, &settings, &metrics, question)?;
+        let answers = summarize_metrics(tables, &settings, &metrics, question)?;
         Ok(SummaryReport { tables, settings, question, has_chosen_baseline: chosen.is_some(), answers })
     }
 
@@ -47,14 +47,14 @@ impl<'a> SummaryReport<'a> {
     }
 
     /// Collects what the finding on a metric is based on.
-    pub(crate) fn evidence<'r>(&'r self, answer: &'r Answer) -> Evidence<'r> {
+    pub(crate) fn metric_evidence<'r>(&'r self, answer: &'r Answer) -> Evidence<'r> {
         let (measure, levers) = (&self.tables.metrics[answer.metric], self.axis_names(&self.settings.by));
         Evidence { measure, sights: &answer.sights, runs: &answer.runs, levers, settings: &self.settings.cells }
     }
 }
 
 /// Computes the statistics of the given metrics. All metrics of the tables are read in batches, to limit memory.
-pub(crate) fn answer_each(
+pub(crate) fn summarize_metrics(
     tables: &Tables,
     settings: &Settings,
     metrics: &[usize],
@@ -122,7 +122,7 @@ impl Serialize for SummaryReport<'_> {
             "worlds": settings.n_worlds,
             "baseline": axes(question.baseline),
             "zone": question.zone,
-            "warnings": Value::from_iter(answers.iter().filter_map(|answer| coverage_warning(&self.evidence(answer)))),
+            "warnings": Value::from_iter(answers.iter().filter_map(|answer| coverage_warning(&self.metric_evidence(answer)))),
             "settings": Value::from_iter((0..settings.len()).map(setting_json)),
         });
         object.serialize(serializer)

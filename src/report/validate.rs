@@ -33,7 +33,7 @@ pub struct KindReport {
     /// Number of vectors that nothing checks.
     pub not_covered: usize,
     /// The simulated means, with their closed forms.
-    #[serde(serialize_with = "observations")]
+    #[serde(serialize_with = "serialize_observations")]
     pub runs: Vec<Observation>,
     /// The outputs that differ from the published values.
     pub mismatches: Vec<Mismatch>,
@@ -74,7 +74,7 @@ fn simulation_note(runs: &[Observation], n_simulated: usize, n_checked: usize) -
     format!("simulated{part}: seed {}, n = {n} or more, within {widest:.1} standard errors", Plan::USUAL.seed)
 }
 
-fn observations<S: Serializer>(runs: &[Observation], serializer: S) -> Result<S::Ok, S::Error> {
+fn serialize_observations<S: Serializer>(runs: &[Observation], serializer: S) -> Result<S::Ok, S::Error> {
     serializer.collect_seq(runs.iter().map(|Observation { key, expected, mean, error, n, .. }| {
         json!({ "key": key, "expected": expected, "mean": mean, "standard_error": error, "n": n, "seed": Plan::USUAL.seed })
     }))

@@ -22,7 +22,7 @@ pub struct Variant {
     /// The edits, without the seed.
     edits: Vec<Edit>,
     /// Whether it is a version of another file.
-    is_version: bool,
+    is_derived: bool,
 }
 
 impl Variant {
@@ -34,22 +34,22 @@ impl Variant {
     pub fn load(label: String, path: PathBuf, edits: &[Edit], is_version: bool) -> Result<(Variant, Vec<Problem>), Problems> {
         let (scenario, warnings) = Scenario::load_with(&path, edits)?;
         let edits = edits.iter().filter(|(path, _)| path != "seed").cloned().collect();
-        Ok((Variant { label, scenario, path, edits, is_version }, warnings))
+        Ok((Variant { label, scenario, path, edits, is_derived: is_version }, warnings))
     }
 
     /// Returns the command that traces a proposal.
-    pub(crate) fn trace(&self, replicate: u64, proposal: &str) -> String {
+    pub(crate) fn trace_command(&self, replicate: u64, proposal: &str) -> String {
         self.command_line("trace").option("--replicate", [replicate]).option("--proposal", [proposal]).0
     }
 
     /// Returns the command that runs this rule set.
-    pub(crate) fn run(&self, replicates: u64) -> String {
+    pub(crate) fn run_command(&self, replicates: u64) -> String {
         self.command_line("run").option("--replicates", [replicates]).0
     }
 
     /// Returns the name for readers: the version's name, the title of the scenario, or the name of its file.
     pub fn title(&self) -> String {
-        let own = Some(&self.scenario.title).filter(|title| !title.is_empty() && !self.is_version);
+        let own = Some(&self.scenario.title).filter(|title| !title.is_empty() && !self.is_derived);
         own.cloned().unwrap_or_else(|| capital(&self.label.replace('_', " ")))
     }
 
@@ -57,18 +57,18 @@ impl Variant {
     ///
     /// # Errors
     /// When the file has become invalid.
-    pub(crate) fn numbers(&self) -> Result<Vec<Parameter>, Problems> {
+    pub(crate) fn numeric_parameters(&self) -> Result<Vec<Parameter>, Problems> {
         Ok(Scenario::load_with_parameters(&self.path, &with_seed(&self.edits, Some(self.scenario.seed)))?.1)
     }
 
     /// Lists the settings that differ from another rule set, or counts them if there are many.
-    pub(crate) fn changed(&self, other: &Variant) -> String {
-        const MAX_LISTED: usize = 3;
+    pub(crate) fn describe_changes(&self, other: &Variant) -> String {
+        const MAX_LISTED_CHANGES: usize = 3;
         let [own, other] = [self, other].map(|variant| settings_by_path(&variant.scenario));
         let gone = other.keys().filter(|path| !own.contains_key(*path)).map(|path| (path.as_str(), "none"));
         let set = own.iter().filter(|(path, value)| other.get(*path) != Some(value));
         let all: Vec<(&str, &str)> = set.map(|(path, value)| (path.as_str(), value.as_str())).chain(gone).collect();
-        if all.len() > MAX_LISTED {
+        if all.len() > MAX_LISTED_CHANGES {
             return format!("with {} other settings", count(all.len() as u32));
         }
         let paths: Vec<&str> = all.iter().map(|(path, _)| *path).collect();
@@ -87,18 +87,18 @@ fn settings_by_path(scenario: &Scenario) -> BTreeMap<String, String> {
     let mut all = BTreeMap::new();
     let whole: Table = scenario.resolved.parse().expect("what was read can be read");
     for (key, value) in whole.iter().filter(|(key, _)| !DESCRIPTIVE_KEYS.contains(&key.as_str())) {
-        flatten_into(key.clone(), value, &mut all);
+        flatten_settings(key.clone(), value, &mut all);
     }
     all
 }
 
-fn flatten_into(path: String, value: &Value, all: &mut BTreeMap<String, String>) {
+fn flatten_settings(path: String, value: &Value, all: &mut BTreeMap<String, String>) {
     match value {
-        Value::Table(table) => table.iter().for_each(|(key, value)| flatten_into(format!("{path}.{key}"), value, all)),
+        Value::Table(table) => table.iter().for_each(|(key, value)| flatten_settings(format!("{path}.{key}"), value, all)),
         Value::Array(values) if values.iter().any(Value::is_table) => {
             for (at, value) in values.iter().enumerate() {
                 let name = value.get("name").and_then(Value::as_str).map_or_else(|| at.to_string(), str::to_owned);
-                flatten_into(format!("{path}.{name}"), value, all);
+                flatten_settings(format!("{path}.{name}"), value, all);
             }
         }
         Value::String(text) => drop(all.insert(path, text.clone())),

@@ -10,22 +10,22 @@ use folkmoot_base::units::{Ratio, common_measure};
 use num_bigint::{BigInt, BigUint};
 use serde_json::{Value, json};
 
-pub(super) const KINDS: &[Kind] = &[
+pub(super) const VECTOR_KINDS: &[Kind] = &[
     Kind::theory("behaviour.volunteer_dilemma", volunteer_dilemma),
     Kind::theory("behaviour.threshold_volunteer", threshold_volunteer),
     Kind::theory("behaviour.inspection_game", inspection_game),
-    Kind::theory("behaviour.granovetter", granovetter),
+    Kind::theory("behaviour.granovetter", granovetter_cascade),
     Kind::theory("behaviour.granovetter_normal", granovetter_normal),
-    Kind::theory("opinion.degroot", degroot),
+    Kind::theory("opinion.degroot", degroot_consensus),
     Kind::theory("opinion.hegselmann_krause", hegselmann_krause),
-    Kind::theory("bribery.groseclose_snyder", groseclose_snyder),
-    Kind::theory("bribery.pivotal_contract", pivotal_contract),
-    Kind::rule("capture.minimum_stake", minimum_stake),
+    Kind::theory("bribery.groseclose_snyder", groseclose_snyder_bribes),
+    Kind::theory("bribery.pivotal_contract", pivotal_bribe_contract),
+    Kind::rule("capture.minimum_stake", minimum_attack_stake),
     Kind::theory("voting.concave_power_share", concave_power_share),
     Kind::theory("voting.minority_threshold", minority_threshold),
     Kind::theory("voting.sybil_gain", sybil_gain),
-    Kind::theory("exit.diamond_dybvig", diamond_dybvig),
-    Kind::theory("delegation.star_harm", star_harm),
+    Kind::theory("exit.diamond_dybvig", diamond_dybvig_bank_run),
+    Kind::theory("delegation.star_harm", star_delegation_harm),
 ];
 
 fn volunteer_dilemma(given: &Input) -> Result<Value, VectorError> {
@@ -51,7 +51,7 @@ fn inspection_game(given: &Input) -> Result<Value, VectorError> {
     Ok(json!({ "p_cheat": found.cheats, "p_inspect": found.inspects }))
 }
 
-fn granovetter(given: &Input) -> Result<Value, VectorError> {
+fn granovetter_cascade(given: &Input) -> Result<Value, VectorError> {
     Ok(json!({ "final": cascade::joined(&given.get("thresholds")?.wholes()?) }))
 }
 
@@ -65,7 +65,7 @@ fn granovetter_normal(given: &Input) -> Result<Value, VectorError> {
     Ok(json!({ "critical_sd": whole * cascade::critical_sd(value / whole), "fixed_points": fixed }))
 }
 
-fn degroot(given: &Input) -> Result<Value, VectorError> {
+fn degroot_consensus(given: &Input) -> Result<Value, VectorError> {
     let trust = given.get("T")?;
     let share = |entry: &Input| entry.exact().map(|share| Fraction { num: share.num.into(), den: share.den.into() });
     let rows = trust.each(|row| row.each(share))?;
@@ -80,7 +80,7 @@ fn degroot(given: &Input) -> Result<Value, VectorError> {
 }
 
 fn hegselmann_krause(given: &Input) -> Result<Value, VectorError> {
-    const MAX_STEPS: usize = 100_000;
+    const MAX_OPINION_STEPS: usize = 100_000;
     let update = given.get("update")?;
     let is_synchronous = update.text()?.starts_with("synchronous");
     update.require(is_synchronous, "a synchronous update", "all members must update at the same time")?;
@@ -99,7 +99,7 @@ fn hegselmann_krause(given: &Input) -> Result<Value, VectorError> {
         if number.negative { -size } else { size }
     };
     let opinions: Vec<BigInt> = first.iter().map(scaled).collect();
-    let ended = opinions::bounded_confidence(&opinions, &scaled(&reach), &unit, MAX_STEPS);
+    let ended = opinions::bounded_confidence(&opinions, &scaled(&reach), &unit, MAX_OPINION_STEPS);
     let ended = ended.ok_or_else(|| given.refused("opinions that converge", "the limit is 100 000 steps"))?;
     Ok(json!({ "cluster_sizes": ended.sizes, "cluster_positions": ended.positions, "steps_until_fixed": ended.steps }))
 }
@@ -109,13 +109,13 @@ fn read_odd_count(n: &Input) -> Result<u32, VectorError> {
     if voters % 2 == 1 { Ok(voters) } else { Err(n.refused("an odd number", "ties are not defined for this formula")) }
 }
 
-fn groseclose_snyder(given: &Input) -> Result<Value, VectorError> {
+fn groseclose_snyder_bribes(given: &Input) -> Result<Value, VectorError> {
     let n = read_odd_count(&given.get("n")?)?;
     let found = bribes::supermajority(n, given.get("rival_budget")?.real()?, given.get("intensity")?.real()?);
     Ok(json!({ "min_total_bribe": found.cost, "coalition": found.members, "minimal_winning_cost": found.bare_cost }))
 }
 
-fn pivotal_contract(given: &Input) -> Result<Value, VectorError> {
+fn pivotal_bribe_contract(given: &Input) -> Result<Value, VectorError> {
     let n = read_odd_count(&given.get("n")?)?;
     let found = bribes::pivotal_contract(n, given.get("theta")?.real()?, given.get("eps")?.real()?);
     Ok(json!({
@@ -128,15 +128,18 @@ fn pivotal_contract(given: &Input) -> Result<Value, VectorError> {
 
 /// Which price of control is asked for.
 #[derive(Clone, Copy)]
-enum Attack {
+enum ControlAttack {
     Carry,
     SlipThrough,
     Block,
 }
 
-fn minimum_stake(given: &Input) -> Result<Value, VectorError> {
-    let attacks =
-        [("active_for_quorum", Attack::Carry), ("optimistic", Attack::SlipThrough), ("optimistic_block", Attack::Block)];
+fn minimum_attack_stake(given: &Input) -> Result<Value, VectorError> {
+    let attacks = [
+        ("active_for_quorum", ControlAttack::Carry),
+        ("optimistic", ControlAttack::SlipThrough),
+        ("optimistic_block", ControlAttack::Block),
+    ];
     // A file may state the whole setting whichever price it asks for.
     let tokens = |key: &str| given.optional(key, Input::tokens);
     let ratio = given.optional("min_veto_ratio_ppm", Input::whole)?.map(|num| Ratio { num, den: 1_000_000 });
@@ -144,15 +147,15 @@ fn minimum_stake(given: &Input) -> Result<Value, VectorError> {
     let threshold = tokens("total")?.zip(ratio).map(|(total, ratio)| ratio.ceil_of_tokens(total));
     let rule = given.get("rule")?;
     let told = match rule.word(&attacks)? {
-        Attack::Carry => quorum
+        ControlAttack::Carry => quorum
             .zip(against)
             // One more than is cast against, and enough for a quorum that only votes in favour fill.
             .map(|(quorum, against)| json!({ "attacker_for_needed": long(quorum.max(against + 1)) })),
         // Silence carries as long as the honest alone cannot stop; nobody's weight speaks against a veto.
-        Attack::SlipThrough => threshold.zip(honest).map(|(threshold, honest)| {
+        ControlAttack::SlipThrough => threshold.zip(honest).map(|(threshold, honest)| {
             json!({ "veto_threshold": long(threshold), "attacker_power_needed": (honest < threshold).then_some(0) })
         }),
-        Attack::Block => threshold
+        ControlAttack::Block => threshold
             .map(|threshold| json!({ "veto_threshold": long(threshold), "power_to_block_everything": long(threshold) })),
     };
     let needs = "`quorum` and `honest_against` for an active vote, else `total`, `min_veto_ratio_ppm` and `honest_veto_power`";
@@ -175,7 +178,7 @@ fn sybil_gain(given: &Input) -> Result<Value, VectorError> {
     Ok(json!({ "gain": bribes::gain_from_splitting(real("wallets")?, real("alpha")?) }))
 }
 
-fn diamond_dybvig(given: &Input) -> Result<Value, VectorError> {
+fn diamond_dybvig_bank_run(given: &Input) -> Result<Value, VectorError> {
     let real = |key: &str| given.get(key)?.real();
     let found = bank::contract(given.get("early_fraction")?.probability()?, real("R")?, real("crra_gamma")?);
     Ok(json!({
@@ -186,7 +189,7 @@ fn diamond_dybvig(given: &Input) -> Result<Value, VectorError> {
     }))
 }
 
-fn star_harm(given: &Input) -> Result<Value, VectorError> {
+fn star_delegation_harm(given: &Input) -> Result<Value, VectorError> {
     let leaves = given.get("leaves")?.small_count()?;
     let centre = given.get("p_center")?.probability()?;
     let mut voters = vec![given.get("p_leaf")?.probability()?; leaves];

@@ -12,12 +12,12 @@ use folkmoot_base::theory::{attention, binomial, escalation, optimistic_review, 
 use folkmoot_base::units::Ratio;
 use serde_json::{Value, json};
 
-pub(super) const KINDS: &[Kind] = &[
-    Kind::engine("endtoend.optimistic_pass_rate", optimistic_review_form).simulated_by(simulation::optimistic),
-    Kind::engine("endtoend.active_vote_pass_rate", active_vote_form).simulated_by(simulation::active),
-    Kind::engine("endtoend.escalation_latency", escalation_form).simulated_by(simulation::escalated),
-    Kind::engine("quorum.poisson_binomial", quorum_form).simulated_by(simulation::quorum),
-    Kind::engine("jury.condorcet", jury_theorem_form).simulated_by(simulation::jury),
+pub(super) const VECTOR_KINDS: &[Kind] = &[
+    Kind::engine("endtoend.optimistic_pass_rate", review_closed_form).simulated_by(simulation::optimistic),
+    Kind::engine("endtoend.active_vote_pass_rate", vote_closed_form).simulated_by(simulation::active),
+    Kind::engine("endtoend.escalation_latency", escalation_closed_form).simulated_by(simulation::escalated),
+    Kind::engine("quorum.poisson_binomial", quorum_closed_form).simulated_by(simulation::quorum),
+    Kind::engine("jury.condorcet", condorcet_closed_form).simulated_by(simulation::jury),
     Kind::engine("behaviour.bounded_attention", bounded_attention).simulated_by(simulation::bounded_attention),
     Kind::engine("capture.sortition_panel", sortition_panel).simulated_by(simulation::sortition_panel),
     Kind::engine("queue.mmc", mmc_queue).simulated_by(simulation::mmc),
@@ -33,7 +33,7 @@ fn zip_member_lists<A: Copy, B: Copy>(given: &Input, a: &[A], b: &[B]) -> Result
     Ok(a.iter().copied().zip(b.iter().copied()).collect())
 }
 
-fn optimistic_review_form(given: &Input) -> Result<Value, VectorError> {
+fn review_closed_form(given: &Input) -> Result<Value, VectorError> {
     let reviewers = zip_member_lists(given, &given.get("weights")?.wholes()?, &given.get("p_veto")?.each(Input::probability)?)?;
     let share = Ratio { num: given.get("min_veto_ratio_ppm")?.whole()?, den: 1_000_000 };
     let (rate, window) = (given.get("arrival_rate")?.amount()?, given.get("window")?.amount()?);
@@ -48,7 +48,7 @@ fn optimistic_review_form(given: &Input) -> Result<Value, VectorError> {
     }))
 }
 
-fn active_vote_form(given: &Input) -> Result<Value, VectorError> {
+fn vote_closed_form(given: &Input) -> Result<Value, VectorError> {
     let turnout = zip_member_lists(given, &given.get("weights")?.wholes()?, &given.get("turnout")?.each(Input::probability)?)?;
     let voters = zip_member_lists(given, &turnout, &given.get("p_yes")?.each(Input::probability)?)?;
     let voters: Vec<Voter> = voters.into_iter().map(|((weight, turnout), yes)| Voter { weight, turnout, yes }).collect();
@@ -60,7 +60,7 @@ fn active_vote_form(given: &Input) -> Result<Value, VectorError> {
     }))
 }
 
-fn escalation_form(given: &Input) -> Result<Value, VectorError> {
+fn escalation_closed_form(given: &Input) -> Result<Value, VectorError> {
     let (window, second) = (given.get("window")?.amount()?, given.get("second_stage")?.amount()?);
     let veto = given.get("p_veto")?;
     let blocks = veto.probability()?;
@@ -83,12 +83,12 @@ fn escalation_form(given: &Input) -> Result<Value, VectorError> {
     }))
 }
 
-fn quorum_form(given: &Input) -> Result<Value, VectorError> {
+fn quorum_closed_form(given: &Input) -> Result<Value, VectorError> {
     let holders = zip_member_lists(given, &given.get("weights")?.wholes()?, &given.get("turnout")?.each(Input::probability)?)?;
     Ok(json!({ "p_quorum": poisson_binomial::reaches(&holders, given.get("quorum")?.whole()?) }))
 }
 
-fn jury_theorem_form(given: &Input) -> Result<Value, VectorError> {
+fn condorcet_closed_form(given: &Input) -> Result<Value, VectorError> {
     let n = given.get("n")?.count()?;
     Ok(json!({ "p_majority_correct": binomial::at_least(n, given.get("p")?.probability()?, n / 2 + 1) }))
 }

@@ -13,7 +13,7 @@ use folkmoot_base::rules::{Facts, Rule, Side, Verdict};
 use folkmoot_base::units::{Money, Ratio, Ticks};
 use serde_json::{Map, Value, json};
 
-pub(super) const KINDS: &[Kind] = &[
+pub(super) const VECTOR_KINDS: &[Kind] = &[
     Kind::rule("escalation.reality_eth", reality_eth_question),
     Kind::rule("optimistic_oracle.uma", uma_assertion),
     Kind::rule("escalation.kleros_rounds", kleros_rounds),

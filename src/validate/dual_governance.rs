@@ -7,14 +7,14 @@ use folkmoot_base::rules::dual_governance::machine::Machine;
 use folkmoot_base::rules::dual_governance::{Config, WHOLE};
 use serde_json::{Value, json};
 
-pub(super) const KINDS: &[Kind] = &[
+pub(super) const VECTOR_KINDS: &[Kind] = &[
     Kind::rule("dual_governance.dynamic_timelock", dynamic_timelock),
     Kind::rule("dual_governance.withdraw_delay", withdraw_delay),
     Kind::rule("dual_governance.trace", replay_trace),
     Kind::rule("dual_governance.bounds", duration_bounds),
 ];
 
-fn read_config(given: &Input) -> Result<Config, VectorError> {
+fn read_lido_config(given: &Input) -> Result<Config, VectorError> {
     let config = given.get("config")?;
     let seconds = |key: &str| config.get(key)?.whole();
     // The time in which those who left are sorted out says nothing of what is asked here.
@@ -40,17 +40,17 @@ fn read_config(given: &Input) -> Result<Config, VectorError> {
 }
 
 fn dynamic_timelock(given: &Input) -> Result<Value, VectorError> {
-    Ok(json!({ "duration_s": read_config(given)?.timelock(given.get("support_e18")?.whole()?) }))
+    Ok(json!({ "duration_s": read_lido_config(given)?.timelock(given.get("support_e18")?.whole()?) }))
 }
 
 fn withdraw_delay(given: &Input) -> Result<Value, VectorError> {
-    Ok(json!({ "delay_s": read_config(given)?.withdraw_delay(given.get("rage_quit_round")?.whole()?) }))
+    Ok(json!({ "delay_s": read_lido_config(given)?.withdraw_delay(given.get("rage_quit_round")?.whole()?) }))
 }
 
 fn replay_trace(given: &Input) -> Result<Value, VectorError> {
     // Words for the reader: one transition a step, strict comparisons of time.
     given.find("semantics");
-    let mut machine = Machine::new(read_config(given)?);
+    let mut machine = Machine::new(read_lido_config(given)?);
     let mut states = Vec::new();
     for step in given.get("steps")?.list()? {
         let now = step.get("t")?.whole()?;
@@ -72,7 +72,7 @@ fn replay_trace(given: &Input) -> Result<Value, VectorError> {
 /// # Source
 /// Runtime Verification, design review of lidofinance/dual-governance, parts 1 and 2.
 fn duration_bounds(given: &Input) -> Result<Value, VectorError> {
-    let config = read_config(given)?;
+    let config = read_lido_config(given)?;
     let (undisturbed, cooldown) = (config.proposal_min_timelock + 1, config.cooldown + 1);
     let shortest = config.min_active + config.deactivation + 2;
     let longest = config.timelock(given.get("max_support_e18")?.whole()?) + shortest;

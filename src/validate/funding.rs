@@ -7,14 +7,14 @@ use folkmoot_base::theory::conviction::{self, Pool};
 use folkmoot_base::theory::quadratic_funding::{self, Gifts};
 use serde_json::{Value, json};
 
-pub(super) const KINDS: &[Kind] = &[
+pub(super) const VECTOR_KINDS: &[Kind] = &[
     Kind::theory("qf.clr", quadratic_matching),
     Kind::theory("qf.pairwise", pairwise_matching),
     Kind::theory("qf.gitcoin_pairwise", gitcoin_matching),
     Kind::theory("conviction.value", conviction_value),
     Kind::theory("conviction.threshold", conviction_threshold),
     Kind::theory("conviction.time_to_pass", time_to_pass),
-    Kind::theory("conviction.half_life", half_life),
+    Kind::theory("conviction.half_life", conviction_half_life),
     Kind::theory("conviction.min_stake_fraction", min_stake_fraction),
 ];
 
@@ -84,7 +84,7 @@ fn time_to_pass(given: &Input) -> Result<Value, VectorError> {
     Ok(json!({ "blocks": blocks }))
 }
 
-fn half_life(given: &Input) -> Result<Value, VectorError> {
+fn conviction_half_life(given: &Input) -> Result<Value, VectorError> {
     let blocks = conviction::half_life(conviction_decay(given)?);
     let days = blocks * given.get("block_seconds")?.amount()? / 86_400.0;
     Ok(json!({ "half_life_blocks": blocks, "half_life_days": days }))

@@ -18,12 +18,12 @@ use folkmoot_base::units::{Ratio, Ticks, Weight};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
-pub(super) const KINDS: &[Kind] =
+pub(super) const VECTOR_KINDS: &[Kind] =
     &[Kind::rule("governor_oz.trace", openzeppelin_trace), Kind::rule("governor_bravo.trace", governor_bravo_trace)];
 
 /// Something that happens to a proposal of a governor.
 #[derive(Clone, Copy)]
-enum Act<'v> {
+enum ProposalAction<'v> {
     /// A ballot of an account.
     Vote(&'v str, u128, usize),
     Queue,
@@ -33,12 +33,12 @@ enum Act<'v> {
 
 /// Kinds of ballot, and their places in a tally.
 const BALLOT_INDICES: &[(&str, usize)] = &[("for", 0), ("against", 1), ("abstain", 2)];
-const ACTION_NAMES: &[(&str, Act<'static>)] =
-    &[("queue", Act::Queue), ("execute", Act::Execute), ("cancel_by_proposer", Act::Cancel)];
+const ACTION_NAMES: &[(&str, ProposalAction<'static>)] =
+    &[("queue", ProposalAction::Queue), ("execute", ProposalAction::Execute), ("cancel_by_proposer", ProposalAction::Cancel)];
 
 /// As contracts call it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum State {
+enum ProposalState {
     Pending,
     Active,
     Canceled,
@@ -50,13 +50,13 @@ enum State {
 }
 
 /// The electorate in which a vote is counted: no rank of its five amounts is higher.
-const MAX_RANK: u64 = 5;
+const MAX_AMOUNT_RANK: u64 = 5;
 
 /// What a proposal needs, in tokens.
 struct Thresholds {
     quorum: u128,
     /// Builds the governor's kind of quorum from a weight.
-    rule: fn(Weight) -> Quorum,
+    to_rule: fn(Weight) -> Quorum,
     /// Votes in favour that end the vote early.
     super_quorum: Option<u128>,
 }
@@ -64,109 +64,111 @@ struct Thresholds {
 /// A proposal in the book of a governor.
 struct Proposal<'v> {
     period: Ticks,
-    late: Late,
+    late_rule: Late,
     thresholds: Thresholds,
     /// The last moment before ballots are taken.
-    snapshot: u64,
+    snapshot_time: u64,
     tally: [u128; 3],
-    memory: Memory,
+    vote_rule_state: Memory,
     voters: BTreeSet<&'v str>,
     /// What it waits in once it is queued; `None` where it is carried out at once.
     timelock: Option<Timelock>,
     /// Compound's: how long what is ready may be carried out. Its proposers may take it back until then, others while it is pending.
-    grace: Option<u64>,
-    queued: Option<u64>,
-    executed: bool,
-    canceled: bool,
+    grace_period: Option<u64>,
+    queued_at: Option<u64>,
+    is_executed: bool,
+    is_canceled: bool,
 }
 
 impl<'v> Proposal<'v> {
-    fn new(given: &Input, thresholds: Thresholds, late: Late) -> Result<Proposal<'v>, VectorError> {
+    fn new(given: &Input, thresholds: Thresholds, late_rule: Late) -> Result<Proposal<'v>, VectorError> {
         let params = given.get("params")?;
-        let snapshot = given.get("propose_at")?.whole()?.saturating_add(params.get("voting_delay")?.whole()?);
+        let snapshot_time = given.get("propose_at")?.whole()?.saturating_add(params.get("voting_delay")?.whole()?);
         Ok(Proposal {
             period: ticks(params.get("voting_period")?.whole()?),
-            late,
+            late_rule,
             thresholds,
-            snapshot,
+            snapshot_time,
             tally: [0; 3],
-            memory: Memory::default(),
+            vote_rule_state: Memory::default(),
             voters: BTreeSet::new(),
             timelock: params.optional("timelock_delay", Input::whole)?.map(|delay| Timelock::of(ticks(delay))),
-            grace: params.optional("grace_period", Input::whole)?,
-            queued: None,
-            executed: false,
-            canceled: false,
+            grace_period: params.optional("grace_period", Input::whole)?,
+            queued_at: None,
+            is_executed: false,
+            is_canceled: false,
         })
     }
 
     /// Returns the rule and the facts to put to it, with the tally and the thresholds replaced by their ranks.
-    fn rule_and_facts(&self, now: u64) -> (Vote, Facts<'static>) {
-        let ([yes, no, abstain], Thresholds { quorum, rule, super_quorum }) = (self.tally, &self.thresholds);
+    fn vote_and_facts(&self, now: u64) -> (Vote, Facts<'static>) {
+        let ([yes, no, abstain], Thresholds { quorum, to_rule: rule, super_quorum }) = (self.tally, &self.thresholds);
         let [yes, no, not_against, quorum, enough] =
             weight_scaling::ranks([yes, no, yes + abstain, *quorum, super_quorum.unwrap_or(0)]);
-        let early = super_quorum.map_or(Early::Never, |_| Early::Super(Ratio { num: enough.0, den: MAX_RANK }));
-        let vote = Vote { early, late: self.late, ..Vote::plain(Some(self.period), rule(quorum), Majority::Half) };
+        let early = super_quorum.map_or(Early::Never, |_| Early::Super(Ratio { num: enough.0, den: MAX_AMOUNT_RANK }));
+        let vote = Vote { early, late: self.late_rule, ..Vote::plain(Some(self.period), rule(quorum), Majority::Half) };
         let [yes, no, abstain] = [yes, no, Weight(not_against.0 - yes.0)].map(external_votes::side);
         let count = Count { yes, no, abstain };
-        let everybody = Side { seats: u32::MAX, weight: Weight(MAX_RANK) };
-        let elapsed = ticks(now.saturating_sub(self.snapshot.saturating_add(1)));
-        (vote, Facts { elapsed, count, memory: self.memory, tabled: false, ..Facts::all_spoken(everybody) })
+        let everybody = Side { seats: u32::MAX, weight: Weight(MAX_AMOUNT_RANK) };
+        let elapsed = ticks(now.saturating_sub(self.snapshot_time.saturating_add(1)));
+        (vote, Facts { elapsed, count, memory: self.vote_rule_state, tabled: false, ..Facts::all_spoken(everybody) })
     }
 
-    fn state(&self, now: u64) -> State {
-        if self.executed {
-            return State::Executed;
+    fn state(&self, now: u64) -> ProposalState {
+        if self.is_executed {
+            return ProposalState::Executed;
         }
-        if self.canceled {
-            return State::Canceled;
+        if self.is_canceled {
+            return ProposalState::Canceled;
         }
-        if now <= self.snapshot {
-            return State::Pending;
+        if now <= self.snapshot_time {
+            return ProposalState::Pending;
         }
-        let (vote, facts) = self.rule_and_facts(now);
-        match (vote.verdict(&facts), self.queued) {
-            (Verdict::Open, _) => State::Active,
-            (Verdict::Block | Verdict::Lapse, _) => State::Defeated,
-            (Verdict::Pass, None) => State::Succeeded,
+        let (vote, facts) = self.vote_and_facts(now);
+        match (vote.verdict(&facts), self.queued_at) {
+            (Verdict::Open, _) => ProposalState::Active,
+            (Verdict::Block | Verdict::Lapse, _) => ProposalState::Defeated,
+            (Verdict::Pass, None) => ProposalState::Succeeded,
             (Verdict::Pass, Some(queued)) => {
                 let delay = self.timelock.as_ref().map_or(0, |timelock| timelock.delay.0.into());
-                let is_late = self.grace.is_some_and(|grace| now - queued >= grace.saturating_add(delay));
-                if is_late { State::Expired } else { State::Queued }
+                let is_late = self.grace_period.is_some_and(|grace| now - queued >= grace.saturating_add(delay));
+                if is_late { ProposalState::Expired } else { ProposalState::Queued }
             }
         }
     }
 
     /// Whether the contract takes it; what it refuses changes nothing.
-    fn apply_action(&mut self, now: u64, act: &Act<'v>) -> bool {
+    fn apply_action(&mut self, now: u64, act: &ProposalAction<'v>) -> bool {
         let state = self.state(now);
         match *act {
-            Act::Vote(voter, tokens, support) => {
-                let taken = state == State::Active && self.voters.insert(voter);
+            ProposalAction::Vote(voter, tokens, support) => {
+                let taken = state == ProposalState::Active && self.voters.insert(voter);
                 if taken {
                     self.tally[support] += tokens;
-                    let (vote, facts) = self.rule_and_facts(now);
-                    self.memory = vote.remember(&facts).unwrap_or(self.memory);
+                    let (vote, facts) = self.vote_and_facts(now);
+                    self.vote_rule_state = vote.remember(&facts).unwrap_or(self.vote_rule_state);
                 }
                 taken
             }
-            Act::Queue => {
-                let taken = self.timelock.is_some() && state == State::Succeeded;
-                self.queued = if taken { Some(now) } else { self.queued };
+            ProposalAction::Queue => {
+                let taken = self.timelock.is_some() && state == ProposalState::Succeeded;
+                self.queued_at = if taken { Some(now) } else { self.queued_at };
                 taken
             }
-            Act::Execute => {
+            ProposalAction::Execute => {
                 let waited = |timelock: &Timelock| {
-                    let elapsed = ticks(now - self.queued.unwrap_or(now));
-                    state == State::Queued && timelock.verdict(&Facts { elapsed, ..self.rule_and_facts(now).1 }) == Verdict::Pass
+                    let elapsed = ticks(now - self.queued_at.unwrap_or(now));
+                    state == ProposalState::Queued
+                        && timelock.verdict(&Facts { elapsed, ..self.vote_and_facts(now).1 }) == Verdict::Pass
                 };
-                let taken = self.timelock.as_ref().map_or(state == State::Succeeded, waited);
-                self.executed |= taken;
+                let taken = self.timelock.as_ref().map_or(state == ProposalState::Succeeded, waited);
+                self.is_executed |= taken;
                 taken
             }
-            Act::Cancel => {
-                let taken = if self.grace.is_some() { state != State::Executed } else { state == State::Pending };
-                self.canceled |= taken;
+            ProposalAction::Cancel => {
+                let taken =
+                    if self.grace_period.is_some() { state != ProposalState::Executed } else { state == ProposalState::Pending };
+                self.is_canceled |= taken;
                 taken
             }
         }
@@ -178,23 +180,23 @@ impl<'v> Proposal<'v> {
             Some(op) => op.word(ACTION_NAMES),
             None => {
                 let (voter, tokens) = accounts.find(&event.get("voter")?)?;
-                Ok(Act::Vote(voter, tokens, event.get("support")?.word(BALLOT_INDICES)?))
+                Ok(ProposalAction::Vote(voter, tokens, event.get("support")?.word(BALLOT_INDICES)?))
             }
         })?;
         let left = acts.replay(self, Proposal::apply_action, |proposal, now| json!(format!("{:?}", proposal.state(now))));
         let [yes, no, abstain] = self.tally.map(long);
-        let length = self.rule_and_facts(0).0.wakes_after(self.memory).map_or(0, |length| length.0.into());
+        let length = self.vote_and_facts(0).0.wakes_after(self.vote_rule_state).map_or(0, |length| length.0.into());
         Ok(json!({
             "states": left.seen,
             "tally": { "for_": yes, "against": no, "abstain": abstain },
-            "deadline": self.snapshot.saturating_add(length),
+            "deadline": self.snapshot_time.saturating_add(length),
             "rejected_events": left.refused,
         }))
     }
 }
 
 /// OpenZeppelin's own denominator of a quorum.
-const PERCENT: u64 = 100;
+const QUORUM_DENOMINATOR: u64 = 100;
 
 fn openzeppelin_trace(given: &Input) -> Result<Value, VectorError> {
     let (params, accounts) = (given.get("params")?, Accounts::read(given)?);
@@ -203,7 +205,7 @@ fn openzeppelin_trace(given: &Input) -> Result<Value, VectorError> {
     let (fixed, super_quorum) = (tokens("quorum_abs")?, tokens("super_quorum_abs")?);
     // A file may state the supply even where a fixed quorum makes it irrelevant.
     tokens("supply_at_snapshot")?;
-    let share = Ratio::new(whole("quorum_num")?.unwrap_or(0), whole("quorum_den")?.unwrap_or(PERCENT));
+    let share = Ratio::new(whole("quorum_num")?.unwrap_or(0), whole("quorum_den")?.unwrap_or(QUORUM_DENOMINATOR));
     let share = share.ok_or_else(|| params.refused("a `quorum_den` above 0", "OpenZeppelin's own is 100"))?;
     let quorum = match fixed {
         Some(votes) => votes,
@@ -213,14 +215,14 @@ fn openzeppelin_trace(given: &Input) -> Result<Value, VectorError> {
             part_of(supply, share.num.into(), share.den.into())
         }
     };
-    let rule = |votes: Weight| Quorum::ForAndAbstain(Ratio { num: votes.0, den: MAX_RANK });
+    let to_rule = |votes: Weight| Quorum::ForAndAbstain(Ratio { num: votes.0, den: MAX_AMOUNT_RANK });
     let late = whole("late_quorum_extension")?.map_or(Late::Never, |time| Late::QuorumExtends(ticks(time)));
-    Proposal::new(given, Thresholds { quorum, rule, super_quorum }, late)?.replay_events(given, &accounts)
+    Proposal::new(given, Thresholds { quorum, to_rule, super_quorum }, late)?.replay_events(given, &accounts)
 }
 
 fn governor_bravo_trace(given: &Input) -> Result<Value, VectorError> {
     let (params, accounts) = (given.get("params")?, Accounts::read(given)?);
-    let thresholds = Thresholds { quorum: params.get("quorum_votes")?.tokens()?, rule: Quorum::ForWeight, super_quorum: None };
+    let thresholds = Thresholds { quorum: params.get("quorum_votes")?.tokens()?, to_rule: Quorum::ForWeight, super_quorum: None };
     params.get("timelock_delay")?;
     params.get("grace_period")?;
     let mut found = Proposal::new(given, thresholds, Late::Never)?.replay_events(given, &accounts)?;

@@ -10,10 +10,10 @@ use std::collections::BTreeSet;
 
 /// A value in the inputs, and where it stands.
 pub struct Input<'v> {
-    place: String,
+    json_path: String,
     value: &'v Value,
     /// Places that were asked for, so that what nobody asked for can be refused.
-    asked: &'v RefCell<BTreeSet<String>>,
+    accessed_paths: &'v RefCell<BTreeSet<String>>,
 }
 
 /// Largest whole number: rules add several of them in 64 bits.
@@ -50,7 +50,7 @@ impl<'v> Input<'v> {
     /// Those of the answer, and an input that it never asked for: a rule that ignores what it is given answers another question.
     pub fn read_fully(place: &str, inputs: &'v Value, answer: Answer) -> Result<Value, VectorError> {
         let asked = RefCell::new(BTreeSet::new());
-        let answered = answer(&Input { place: place.to_owned(), value: inputs, asked: &asked })?;
+        let answered = answer(&Input { json_path: place.to_owned(), value: inputs, accessed_paths: &asked })?;
         match first_unread_key(place, inputs, &asked.borrow()) {
             None => Ok(answered),
             Some((place, value)) => {
@@ -67,12 +67,12 @@ impl<'v> Input<'v> {
         answer: impl FnOnce(&Input) -> Result<T, VectorError>,
     ) -> Result<T, VectorError> {
         let asked = RefCell::new(BTreeSet::new());
-        answer(&Input { place: place.to_owned(), value: inputs, asked: &asked })
+        answer(&Input { json_path: place.to_owned(), value: inputs, accessed_paths: &asked })
     }
 
     /// An error at this place.
     pub fn refused(&self, expected: &str, hint: &str) -> VectorError {
-        malformed(&self.place, &describe_value(Some(self.value)), expected, hint)
+        malformed(&self.json_path, &describe_value(Some(self.value)), expected, hint)
     }
 
     /// Returns an error at this place unless the condition holds.
@@ -86,15 +86,15 @@ impl<'v> Input<'v> {
 
     /// The value of a key; absent and `null` are the same.
     pub fn find(&self, key: &str) -> Option<Input<'v>> {
-        let place = format!("{}.{key}", self.place);
-        self.asked.borrow_mut().insert(place.clone());
+        let json_path = format!("{}.{key}", self.json_path);
+        self.accessed_paths.borrow_mut().insert(json_path.clone());
         let value = self.value.get(key).filter(|value| !value.is_null())?;
-        Some(Input { place, value, asked: self.asked })
+        Some(Input { json_path, value, accessed_paths: self.accessed_paths })
     }
 
     /// The value of a key that must be there.
     pub fn get(&self, key: &str) -> Result<Input<'v>, VectorError> {
-        self.find(key).ok_or_else(|| malformed(&format!("{}.{key}", self.place), "nothing", "a value", SHAPES_HINT))
+        self.find(key).ok_or_else(|| malformed(&format!("{}.{key}", self.json_path), "nothing", "a value", SHAPES_HINT))
     }
 
     /// What a key says that may be left out.
@@ -110,9 +110,9 @@ impl<'v> Input<'v> {
     pub fn list(&self) -> Result<Vec<Input<'v>>, VectorError> {
         let entries = self.value.as_array().ok_or_else(|| self.type_error("a list"))?;
         let entry = |(idx, value)| {
-            let place = format!("{}[{idx}]", self.place);
-            self.asked.borrow_mut().insert(place.clone());
-            Input { place, value, asked: self.asked }
+            let json_path = format!("{}[{idx}]", self.json_path);
+            self.accessed_paths.borrow_mut().insert(json_path.clone());
+            Input { json_path, value, accessed_paths: self.accessed_paths }
         };
         Ok(entries.iter().enumerate().map(entry).collect())
     }

@@ -138,24 +138,24 @@ pub fn validate(vectors: &[Vector], plan: Option<Plan>) -> Result<Vec<Coverage>,
         |(idx, vector): (usize, &Vector)| registry::find(&vector.kind).ok_or_else(|| unknown_kind(&place(idx), &vector.kind));
     let kinds = vectors.iter().enumerate().map(kind).collect::<Result<Vec<&Kind>, VectorError>>()?;
     let ask = |idx: usize| run_vector(kinds[idx], &vectors[idx], &format!("{}.inputs", place(idx)), plan);
-    let asked: Vec<Result<Trial, VectorError>> = (0..vectors.len()).into_par_iter().map(ask).collect();
+    let asked: Vec<Result<VectorOutcome, VectorError>> = (0..vectors.len()).into_par_iter().map(ask).collect();
     let mut by_kind: BTreeMap<&str, Coverage> = BTreeMap::new();
     for (kind, asked) in kinds.into_iter().zip(asked) {
-        by_kind.entry(kind.name).or_insert_with(|| Coverage::empty(kind)).record_trial(asked);
+        by_kind.entry(kind.name).or_insert_with(|| Coverage::empty(kind)).record_outcome(asked);
     }
     Ok(by_kind.into_values().collect())
 }
 
 /// What came of one vector.
-enum Trial {
+enum VectorOutcome {
     /// Nothing answers its kind.
     NotCovered,
     /// Outputs that did not come out, and what a run saw, if there was one.
     Answered { missed: Vec<Mismatch>, observed: Option<Vec<Observation>> },
 }
 
-fn run_vector(kind: &Kind, vector: &Vector, place: &str, plan: Option<Plan>) -> Result<Trial, VectorError> {
-    let Some(answer) = kind.answer else { return Ok(Trial::NotCovered) };
+fn run_vector(kind: &Kind, vector: &Vector, place: &str, plan: Option<Plan>) -> Result<VectorOutcome, VectorError> {
+    let Some(answer) = kind.answer else { return Ok(VectorOutcome::NotCovered) };
     let answer = Input::read_fully(place, &vector.inputs, answer)?;
     let mut missed = compare::compare(vector, &answer, kind.loose);
     let observed = match kind.run.zip(plan) {
@@ -164,7 +164,7 @@ fn run_vector(kind: &Kind, vector: &Vector, place: &str, plan: Option<Plan>) -> 
     };
     let astray = observed.iter().flatten().filter(|observed| !observed.agrees());
     missed.extend(astray.map(|observed| simulation_mismatch(vector, observed)));
-    Ok(Trial::Answered { missed, observed })
+    Ok(VectorOutcome::Answered { missed, observed })
 }
 
 impl Coverage {
@@ -183,10 +183,10 @@ impl Coverage {
         }
     }
 
-    fn record_trial(&mut self, asked: Result<Trial, VectorError>) {
+    fn record_outcome(&mut self, asked: Result<VectorOutcome, VectorError>) {
         match asked {
-            Ok(Trial::NotCovered) => self.n_not_covered += 1,
-            Ok(Trial::Answered { missed, observed }) => {
+            Ok(VectorOutcome::NotCovered) => self.n_not_covered += 1,
+            Ok(VectorOutcome::Answered { missed, observed }) => {
                 let counter = if missed.is_empty() { &mut self.n_passed } else { &mut self.n_failed };
                 *counter += 1;
                 self.n_lived += usize::from(observed.is_some());

@@ -18,20 +18,20 @@ use folkmoot_base::units::{Ratio, Ticks, Weight};
 use serde_json::{Map, Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 
-pub(super) const KINDS: &[Kind] = &[
+pub(super) const VECTOR_KINDS: &[Kind] = &[
     Kind::rule("delegated_vote.cosmos", cosmos_tally),
     Kind::rule("delegation.resolve", resolve_delegations),
     Kind::rule("continuous_approval.chief", ds_chief_trace),
-    Kind::rule("exit.pro_rata", pro_rata),
-    Kind::rule("exit.pro_rata_sequence", pro_rata_sequence),
+    Kind::rule("exit.pro_rata", pro_rata_exit),
+    Kind::rule("exit.pro_rata_sequence", sequential_exit_payouts),
     Kind::rule("exit.uncommitted", uncommitted_exit_share),
     Kind::rule("voting.quadratic_cost", quadratic_cost),
 ];
 
 /// Ballots of Cosmos, and their places in its tally.
-const BALLOT_SLOTS: &[(&str, usize)] = &[("yes", 0), ("abstain", 1), ("no", NO_INDEX), ("veto", 3), ("spam", SPAM_INDEX)];
-const NO_INDEX: usize = 2;
-const SPAM_INDEX: usize = 4;
+const BALLOT_SLOTS: &[(&str, usize)] = &[("yes", 0), ("abstain", 1), ("no", NO_VOTE_SLOT), ("veto", 3), ("spam", SPAM_VOTE_SLOT)];
+const NO_VOTE_SLOT: usize = 2;
+const SPAM_VOTE_SLOT: usize = 4;
 
 /// Stake, how its owner votes, and the place of the delegate that votes for silent owners.
 struct Stake {
@@ -75,7 +75,7 @@ fn cosmos_tally(given: &Input) -> Result<Value, VectorError> {
     for (place, stake) in stakes.iter().enumerate() {
         let voter = follow(place, Some(1), |at| stakes[at].delegate, |at| stakes[at].vote.is_some());
         let vote = voter.and_then(|(voter, _)| stakes[voter].vote);
-        if let Some(vote) = vote.filter(|vote| asked.is_some() || [NO_INDEX, SPAM_INDEX].contains(vote)) {
+        if let Some(vote) = vote.filter(|vote| asked.is_some() || [NO_VOTE_SLOT, SPAM_VOTE_SLOT].contains(vote)) {
             tally[vote] += stake.amount;
         }
     }
@@ -134,7 +134,7 @@ fn resolve_delegations(given: &Input) -> Result<Value, VectorError> {
 
 /// What is done to the chief.
 #[derive(Clone, Copy)]
-enum ChiefOp {
+enum DsChiefOperation {
     Lock,
     Free,
     Vote,
@@ -143,13 +143,13 @@ enum ChiefOp {
 
 /// Tokens that a holder has locked, and whom they approve.
 #[derive(Default)]
-struct Holder<'v> {
-    locked: u128,
-    slate: BTreeSet<&'v str>,
+struct TokenHolder<'v> {
+    locked_tokens: u128,
+    approved_candidates: BTreeSet<&'v str>,
 }
 
-fn approval(holders: &BTreeMap<&str, Holder>, candidate: &str) -> u128 {
-    holders.values().filter(|holder| holder.slate.contains(candidate)).map(|holder| holder.locked).sum()
+fn approval_weight(holders: &BTreeMap<&str, TokenHolder>, candidate: &str) -> u128 {
+    holders.values().filter(|holder| holder.approved_candidates.contains(candidate)).map(|holder| holder.locked_tokens).sum()
 }
 
 /// Maker's chief: whoever has more approval than the one in power can be lifted. There is no quorum and no deadline; the hat stays when
@@ -158,39 +158,44 @@ fn approval(holders: &BTreeMap<&str, Holder>, candidate: &str) -> u128 {
 /// # Source
 /// dapphub/ds-chief @4a833cda, `src/chief.sol`. Departs from it in that a slate may name its candidates in any order.
 fn ds_chief_trace(given: &Input) -> Result<Value, VectorError> {
-    let ops = [("lock", ChiefOp::Lock), ("free", ChiefOp::Free), ("vote", ChiefOp::Vote), ("lift", ChiefOp::Lift)];
+    let ops = [
+        ("lock", DsChiefOperation::Lock),
+        ("free", DsChiefOperation::Free),
+        ("vote", DsChiefOperation::Vote),
+        ("lift", DsChiefOperation::Lift),
+    ];
     let most = given.get("max_yays")?.count()? as usize;
-    let (mut holders, mut candidates) = (BTreeMap::<&str, Holder>::new(), BTreeSet::new());
+    let (mut holders, mut candidates) = (BTreeMap::<&str, TokenHolder>::new(), BTreeSet::new());
     let (mut hat, mut hats, mut refused) = (None, Vec::new(), Vec::new());
     for (idx, event) in given.get("events")?.list()?.iter().enumerate() {
         let who = || event.get("who")?.text();
         let amount = || event.get("amount")?.tokens();
         let taken = match event.get("op")?.word(&ops)? {
-            ChiefOp::Lock => {
+            DsChiefOperation::Lock => {
                 let holder = holders.entry(who()?).or_default();
-                holder.locked += amount()?;
+                holder.locked_tokens += amount()?;
                 true
             }
-            ChiefOp::Free => {
+            DsChiefOperation::Free => {
                 let holder = holders.entry(who()?).or_default();
-                let left = holder.locked.checked_sub(amount()?);
-                holder.locked = left.unwrap_or(holder.locked);
+                let left = holder.locked_tokens.checked_sub(amount()?);
+                holder.locked_tokens = left.unwrap_or(holder.locked_tokens);
                 left.is_some()
             }
-            ChiefOp::Vote => {
+            DsChiefOperation::Vote => {
                 let named = event.get("slate")?.each(Input::text)?;
                 let slate: BTreeSet<&str> = named.iter().copied().collect();
                 candidates.extend(&slate);
                 let (holder, taken) = (holders.entry(who()?).or_default(), slate.len() == named.len() && named.len() <= most);
                 if taken {
-                    holder.slate = slate;
+                    holder.approved_candidates = slate;
                 }
                 taken
             }
-            ChiefOp::Lift => {
+            DsChiefOperation::Lift => {
                 let candidate = event.get("candidate")?.text()?;
                 candidates.insert(candidate);
-                let taken = lifts(approval(&holders, candidate), hat.map_or(0, |hat| approval(&holders, hat)));
+                let taken = lifts(approval_weight(&holders, candidate), hat.map_or(0, |hat| approval_weight(&holders, hat)));
                 hat = if taken { Some(candidate) } else { hat };
                 taken
             }
@@ -200,11 +205,11 @@ fn ds_chief_trace(given: &Input) -> Result<Value, VectorError> {
         }
         hats.push(hat);
     }
-    let approvals = candidates.into_iter().map(|name| (name.to_owned(), long(approval(&holders, name))));
+    let approvals = candidates.into_iter().map(|name| (name.to_owned(), long(approval_weight(&holders, name))));
     Ok(json!({ "hat_after_each": hats, "approvals": approvals.collect::<Map<String, Value>>(), "rejected_events": refused }))
 }
 
-fn pro_rata(given: &Input) -> Result<Value, VectorError> {
+fn pro_rata_exit(given: &Input) -> Result<Value, VectorError> {
     let treasury = given.get("treasury")?.each(Input::tokens)?;
     let (burn, total) = (given.get("burn")?, given.get("total_shares_and_loot")?.tokens()?);
     let burnt = burn.tokens()?;
@@ -215,7 +220,7 @@ fn pro_rata(given: &Input) -> Result<Value, VectorError> {
 }
 
 /// Members leave one after another with their whole share, without rounding.
-fn pro_rata_sequence(given: &Input) -> Result<Value, VectorError> {
+fn sequential_exit_payouts(given: &Input) -> Result<Value, VectorError> {
     let order = given.get("order")?;
     let places = order.each(Input::count)?;
     let mut pool = Fraction { num: given.get("treasury")?.tokens()?.into(), den: 1_u8.into() };

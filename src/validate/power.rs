@@ -7,9 +7,9 @@ use super::kind::Kind;
 use folkmoot_base::power::{self, Banzhaf, BigUint, Concentration, Estimate, Fraction, Game, Listed, Shapley, Tier, Tiered};
 use serde_json::{Map, Value, json};
 
-pub(super) const KINDS: &[Kind] = &[
+pub(super) const VECTOR_KINDS: &[Kind] = &[
     Kind::rule("power.weighted_game", weighted_game),
-    Kind::rule("power.mwc_indices", mwc_indices),
+    Kind::rule("power.mwc_indices", minimal_winning_indices),
     Kind::rule("power.grouped_game", grouped_game),
     Kind::rule("power.double_majority", double_majority).compared_loosely(&[("banzhaf_normalised_first", Loose::Beginning)]),
     Kind::rule("power.penrose", penrose_law),
@@ -17,14 +17,14 @@ pub(super) const KINDS: &[Kind] = &[
     Kind::rule("jury.optimal_weights", optimal_weights),
 ];
 
-const TOO_LARGE: &str = "fewer players, or more with equal weights: exact indices of this game would take too long";
+const GAME_TOO_LARGE_HINT: &str = "fewer players, or more with equal weights: exact indices of this game would take too long";
 
-fn estimate_values(estimates: &[Estimate]) -> Vec<f64> {
+fn point_estimates(estimates: &[Estimate]) -> Vec<f64> {
     estimates.iter().map(|estimate| estimate.value).collect()
 }
 
-fn values_if_any(estimates: &Option<Vec<Estimate>>) -> Option<Vec<f64>> {
-    estimates.as_deref().map(estimate_values)
+fn optional_point_estimates(estimates: &Option<Vec<Estimate>>) -> Option<Vec<f64>> {
+    estimates.as_deref().map(point_estimates)
 }
 
 /// A count, as a number where JSON has one.
@@ -44,24 +44,24 @@ fn read_game(given: &Input) -> Result<Game, VectorError> {
 
 fn weighted_game(given: &Input) -> Result<Value, VectorError> {
     let game = read_game(given)?;
-    let too_large = || given.refused(TOO_LARGE, "`folkmoot power` samples such games");
+    let too_large = || given.refused(GAME_TOO_LARGE_HINT, "`folkmoot power` samples such games");
     let banzhaf = Banzhaf::exact(&game).ok_or_else(too_large)?;
     let shapley = Shapley::exact(&game).ok_or_else(too_large)?;
     let counts = banzhaf.counts.as_ref().ok_or_else(too_large)?;
     Ok(json!({
         "winning_coalitions": count_to_json(&counts.winning),
         "banzhaf_swings": counts.swings.iter().map(count_to_json).collect::<Vec<_>>(),
-        "banzhaf_normalised": values_if_any(&banzhaf.normalised),
-        "banzhaf_absolute": estimate_values(&banzhaf.absolute),
+        "banzhaf_normalised": optional_point_estimates(&banzhaf.normalised),
+        "banzhaf_absolute": point_estimates(&banzhaf.absolute),
         "coleman_act": banzhaf.act.value,
-        "coleman_prevent": values_if_any(&banzhaf.prevent),
-        "coleman_initiate": values_if_any(&banzhaf.initiate),
-        "shapley_shubik": estimate_values(&shapley.index),
+        "coleman_prevent": optional_point_estimates(&banzhaf.prevent),
+        "coleman_initiate": optional_point_estimates(&banzhaf.initiate),
+        "shapley_shubik": point_estimates(&shapley.index),
         "shapley_shubik_exact": shapley.exact.as_deref().map(fraction_strings),
     }))
 }
 
-fn mwc_indices(given: &Input) -> Result<Value, VectorError> {
+fn minimal_winning_indices(given: &Input) -> Result<Value, VectorError> {
     let minimal = Listed::of_game(&read_game(given)?).and_then(|listed| listed.minimal());
     let minimal = minimal.ok_or_else(|| given.refused("at most 20 players", "minimal coalitions are listed one by one"))?;
     Ok(json!({
@@ -90,7 +90,7 @@ fn grouped_game(given: &Input) -> Result<Value, VectorError> {
         sizes.iter().enumerate().flat_map(|(group, &size)| std::iter::repeat_n((group, 1), size)).collect();
     let game = Tiered::new(&members, &tiers)
         .map_err(|error| ways.refused("rows that some coalition meets and the empty coalition does not", &error.to_string()))?;
-    let (banzhaf, shapley) = game.counted().ok_or_else(|| given.refused(TOO_LARGE, "fewer groups"))?;
+    let (banzhaf, shapley) = game.counted().ok_or_else(|| given.refused(GAME_TOO_LARGE_HINT, "fewer groups"))?;
     let (mut per_member, mut seat) = (Map::new(), 0);
     for ((name, _), members) in groups.iter().zip(sizes) {
         let of_first = |shares: &[Estimate]| if members > 0 { shares[seat].value } else { 0.0 };
@@ -113,8 +113,9 @@ fn double_majority(given: &Input) -> Result<Value, VectorError> {
     let game = Game::double_majority(&populations, needed, quota.into(), alone).map_err(|error| {
         given.refused("a rule that some coalition meets and the empty coalition does not", &error.to_string())
     })?;
-    let banzhaf = Banzhaf::exact(&game).ok_or_else(|| given.refused(TOO_LARGE, "`folkmoot power` samples such games"))?;
-    let shares = values_if_any(&banzhaf.normalised);
+    let banzhaf =
+        Banzhaf::exact(&game).ok_or_else(|| given.refused(GAME_TOO_LARGE_HINT, "`folkmoot power` samples such games"))?;
+    let shares = optional_point_estimates(&banzhaf.normalised);
     Ok(json!({
         "coleman_act": banzhaf.act.value,
         "banzhaf_normalised_last": shares.as_ref().and_then(|shares| shares.last()),

@@ -5,7 +5,7 @@ use serde::de::IgnoredAny;
 use serde_json::{Map, Value};
 
 /// The schema that is read.
-const SCHEMA: &str = "folkmoot-vectors/1";
+const SCHEMA_ID: &str = "folkmoot-vectors/1";
 
 /// One question with its published answer.
 #[derive(Clone, Debug, PartialEq)]
@@ -50,9 +50,9 @@ pub fn read(text: &str) -> Result<Vec<Vector>, VectorError> {
     let file: Value = serde_json::from_str(&exact_numbers::keep_long_numbers(text)).map_err(unread)?;
     let hint = "the vectors of this version are written for schema `folkmoot-vectors/1`";
     let schema = file.get("schema").and_then(Value::as_str);
-    if schema != Some(SCHEMA) {
+    if schema != Some(SCHEMA_ID) {
         let found = schema.map_or("none".to_owned(), |schema| format!("`{schema}`"));
-        return Err(malformed("schema", &found, &format!("`{SCHEMA}`"), hint));
+        return Err(malformed("schema", &found, &format!("`{SCHEMA_ID}`"), hint));
     }
     let list = file.get("vectors").and_then(Value::as_array);
     let list = list.ok_or_else(|| malformed("vectors", &describe_value(file.get("vectors")), "a list of vectors", hint))?;

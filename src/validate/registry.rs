@@ -3,7 +3,7 @@
 use super::kind::{Basis, Kind};
 use super::{behaviour, closed_forms, disputes, dual_governance, funding, governor, mechanisms, power, tally, veto};
 
-const FACT_KIND: Kind = Kind {
+const FACT_VECTOR_KIND: Kind = Kind {
     name: "empirical.fact",
     answered: Basis::NotCovered("for calibration, to the order of magnitude; to be compared with the bands of shipped scenarios"),
     answer: None,
@@ -12,17 +12,17 @@ const FACT_KIND: Kind = Kind {
 };
 
 const KIND_FAMILIES: &[&[Kind]] = &[
-    &[FACT_KIND],
-    power::KINDS,
-    governor::KINDS,
-    veto::KINDS,
-    tally::KINDS,
-    mechanisms::KINDS,
-    disputes::KINDS,
-    dual_governance::KINDS,
-    behaviour::KINDS,
-    funding::KINDS,
-    closed_forms::KINDS,
+    &[FACT_VECTOR_KIND],
+    power::VECTOR_KINDS,
+    governor::VECTOR_KINDS,
+    veto::VECTOR_KINDS,
+    tally::VECTOR_KINDS,
+    mechanisms::VECTOR_KINDS,
+    disputes::VECTOR_KINDS,
+    dual_governance::VECTOR_KINDS,
+    behaviour::VECTOR_KINDS,
+    funding::VECTOR_KINDS,
+    closed_forms::VECTOR_KINDS,
 ];
 
 /// A kind by name.

@@ -10,19 +10,19 @@ use std::collections::BTreeSet;
 
 /// Which count of Snapshot's.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Method {
+enum CountingMethod {
     Approval,
     Ranked,
     Weighted,
     Quadratic,
 }
 
-pub(super) fn tally(given: &Input) -> Result<Value, VectorError> {
+pub(super) fn tally_ballots(given: &Input) -> Result<Value, VectorError> {
     let counts = [
-        ("approval", Method::Approval),
-        ("ranked-choice", Method::Ranked),
-        ("weighted", Method::Weighted),
-        ("quadratic", Method::Quadratic),
+        ("approval", CountingMethod::Approval),
+        ("ranked-choice", CountingMethod::Ranked),
+        ("weighted", CountingMethod::Weighted),
+        ("quadratic", CountingMethod::Quadratic),
     ];
     let n_choices = given.get("choices")?.count()? as usize;
     let count = given.get("type")?.word(&counts)?;
@@ -33,16 +33,16 @@ pub(super) fn tally(given: &Input) -> Result<Value, VectorError> {
         // Ballots that count for nothing are in the total all the same.
         total = u128::saturating_add(total, power.saturating_mul(copies));
         match count {
-            Method::Approval | Method::Ranked => {
+            CountingMethod::Approval | CountingMethod::Ranked => {
                 let choices = choice.wholes()?.into_iter().map(|choice| usize::try_from(choice).unwrap_or(usize::MAX));
                 let choices: Vec<usize> = choices.collect();
                 // What is named twice or does not exist spoils the ballot, as does a ranking with gaps.
                 let named = choices.iter().filter(|choice| (1..=n_choices).contains(choice)).collect::<BTreeSet<_>>().len();
-                if named == choices.len() && (count == Method::Approval || named == n_choices) {
+                if named == choices.len() && (count == CountingMethod::Approval || named == n_choices) {
                     lists.push((choices, power.saturating_mul(copies)));
                 }
             }
-            Method::Weighted | Method::Quadratic => {
+            CountingMethod::Weighted | CountingMethod::Quadratic => {
                 let part = |(name, part): (&str, Input)| {
                     let choice =
                         name.parse().map_err(|_| part.refused("a choice by its number", "choices are numbered from 1"))?;
@@ -58,13 +58,13 @@ pub(super) fn tally(given: &Input) -> Result<Value, VectorError> {
     }
     let (lists, mut votes) = (lists.iter().map(|(choices, power)| (&choices[..], *power)), vec![0; n_choices]);
     match count {
-        Method::Approval => snapshot::add_up(lists, &mut votes),
-        Method::Ranked => snapshot::last_round(lists, &mut vec![false; n_choices], &mut votes),
-        Method::Weighted | Method::Quadratic => {
+        CountingMethod::Approval => snapshot::add_up(lists, &mut votes),
+        CountingMethod::Ranked => snapshot::last_round(lists, &mut vec![false; n_choices], &mut votes),
+        CountingMethod::Weighted | CountingMethod::Quadratic => {
             let from_0 = |(choice, part): &(usize, f64)| (choice - 1, *part);
             let splits = splits.iter().map(|(copies, power, parts)| (*copies, *power, parts.iter().map(from_0)));
             let mut scores = vec![0.0; n_choices];
-            ballots::count(splits, count == Method::Quadratic, &mut scores);
+            ballots::count(splits, count == CountingMethod::Quadratic, &mut scores);
             return Ok(json!({ "scores": scores, "total": long(total) }));
         }
     }

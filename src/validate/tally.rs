@@ -22,27 +22,27 @@ use folkmoot_base::written::Length;
 use serde_json::{Value, json};
 
 /// Parts in one whole, of thresholds in contracts.
-const MILLIONTHS: u64 = 1_000_000;
+const PARTS_PER_MILLION: u64 = 1_000_000;
 
-pub(super) const KINDS: &[Kind] = &[
+pub(super) const VECTOR_KINDS: &[Kind] = &[
     Kind::rule("majority_vote.aragon", aragon_majority),
     Kind::rule("moloch_v2.did_pass", moloch_did_pass).compared_loosely(&[("fail_reasons", Loose::Set)]),
     Kind::rule("moloch_v2.pipeline", moloch_pipeline),
-    Kind::rule("baal_v3.process", baal_process),
-    Kind::rule("multisig.aragon", multisig),
-    Kind::rule("multisig.safe_admin", safe_admin),
+    Kind::rule("baal_v3.process", baal_proposal_outcome),
+    Kind::rule("multisig.aragon", multisig_approval),
+    Kind::rule("multisig.safe_admin", safe_threshold_check),
     Kind::rule("staged_process.aragon_spp", staged_proposal),
     Kind::rule("consent.holacracy", holacracy_decision),
     Kind::rule("consent.rfcbot", rfcbot_final_comment),
-    Kind::rule("snapshot.tally", snapshot::tally),
+    Kind::rule("snapshot.tally", snapshot::tally_ballots),
     Kind::rule("quorum.debian_sqrt", debian_resolution),
     Kind::rule("quorum.participation_ema", participation_ema),
     Kind::rule("nouns.dynamic_quorum", dynamic_quorum),
-    Kind::rule("nouns.fork", fork),
+    Kind::rule("nouns.fork", dao_fork_outcome),
 ];
 
 fn aragon_majority(given: &Input) -> Result<Value, VectorError> {
-    let share = |key: &str| Ok(Ratio { num: given.get(key)?.whole()?, den: MILLIONTHS });
+    let share = |key: &str| Ok(Ratio { num: given.get(key)?.whole()?, den: PARTS_PER_MILLION });
     let modes = [("Standard", Early::Never), ("EarlyExecution", Early::Carried), ("VoteReplacement", Early::Never)];
     let early = given.get("mode")?.word(&modes)?;
     let amounts @ [yes, no, abstain, all] = given.tokens_at(["yes", "no", "abstain", "total_power"])?;
@@ -78,7 +78,7 @@ fn aragon_majority(given: &Input) -> Result<Value, VectorError> {
 }
 
 /// Whether enough is left of what there was, after the delay that waits for it.
-fn is_retained(given: &Input, share: Ratio, [now, then]: [u128; 2]) -> Result<bool, VectorError> {
+fn meets_min_retention(given: &Input, share: Ratio, [now, then]: [u128; 2]) -> Result<bool, VectorError> {
     let [now, then] = weight_scaling::fraction(given, share, [now, then])?;
     let retains = Some(Retains { body: String::new(), weight: Basis::Contribution, share });
     let lock = Timelock { retains, ..Timelock::of(Ticks(1)) };
@@ -97,7 +97,7 @@ fn moloch_did_pass(given: &Input) -> Result<Value, VectorError> {
     let [yes, no, now, then] = given.tokens_at(["yes", "no", "total_shares_and_loot_now", "max_total_at_yes_vote"])?;
     // The contract tests `now * bound >= then`, so `then / bound` is rounded up, whereas the rule rounds down.
     let bound = given.get("dilution_bound")?.whole()?.max(1);
-    let is_left = is_retained(given, Ratio { num: 1, den: bound }, [now, then.next_multiple_of(bound.into())])?;
+    let is_left = meets_min_retention(given, Ratio { num: 1, den: bound }, [now, then.next_multiple_of(bound.into())])?;
     let reasons = [
         (!has_majority(given, yes, no)?, "majority"),
         (!is_left, "dilution"),
@@ -123,7 +123,7 @@ fn moloch_pipeline(given: &Input) -> Result<Value, VectorError> {
     Ok(json!({ "starting_period": starts, "last_voting_period": last, "processable_from": after(voting + grace) }))
 }
 
-fn baal_process(given: &Input) -> Result<Value, VectorError> {
+fn baal_proposal_outcome(given: &Input) -> Result<Value, VectorError> {
     let percent = |key: &str| Ok(Ratio { num: given.get(key)?.whole()?, den: 100 });
     let [yes, no, shares, now, then] = given.tokens_at(["yes", "no", "shares_at_sponsor", "supply_now", "max_supply_at_vote"])?;
     let (quorum, left) = (percent("quorum_percent")?, percent("min_retention_percent")?);
@@ -131,7 +131,7 @@ fn baal_process(given: &Input) -> Result<Value, VectorError> {
         "Defeated"
     } else if !Quorum::For(quorum).is_met(Rounding::Exact, &external_votes::turnout(given, quorum, [yes, shares])?) {
         "Processed-failed(quorum)"
-    } else if !is_retained(given, left, [now, then])? {
+    } else if !meets_min_retention(given, left, [now, then])? {
         "Processed-failed(retention)"
     } else {
         "Processed-passed"
@@ -139,7 +139,7 @@ fn baal_process(given: &Input) -> Result<Value, VectorError> {
     Ok(json!({ "result": result }))
 }
 
-fn multisig(given: &Input) -> Result<Value, VectorError> {
+fn multisig_approval(given: &Input) -> Result<Value, VectorError> {
     let (whole, count) = (|key: &str| given.get(key)?.whole(), |key: &str| given.get(key)?.count());
     // Both ends of the window belong to it: its length is that of the stage, whose council knows no clock.
     let (window, now, executed) = (whole("start")?..=whole("end")?, whole("t")?, given.get("executed")?.boolean()?);
@@ -156,9 +156,9 @@ fn head_count_facts(yes: u32, no: u32) -> Facts<'static> {
 }
 
 /// What a scenario would be told of a council.
-struct CouncilRule(bool);
+struct CouncilValidator(bool);
 
-impl Draft for CouncilRule {
+impl Draft for CouncilValidator {
     fn ticks(&mut self, _: &str, length: Length) -> Ticks {
         external_votes::ticks(length.0)
     }
@@ -179,14 +179,14 @@ impl Draft for CouncilRule {
 }
 
 /// A safe takes the thresholds that a scenario may ask of a council.
-fn safe_admin(given: &Input) -> Result<Value, VectorError> {
+fn safe_threshold_check(given: &Input) -> Result<Value, VectorError> {
     let count = |key: &str| given.get(key)?.count();
     let changes = [("add_owner", 1), ("remove_owner", -1), ("change_threshold", 0)];
     let (owners, threshold, wanted) = (count("owners")?, count("threshold")?, count("new_threshold")?);
     let left = owners.saturating_add_signed(given.get("op")?.word(&changes)?);
     let written =
         Council { body: String::new(), approvals: wanted, committees: None, vetoes: None, not_before: None, veto_for: None };
-    let mut told = CouncilRule(left == 0);
+    let mut told = CouncilValidator(left == 0);
     let council = Council::resolve(&written, &mut told);
     told.0 |=
         council.check(&Electors { seats: Some(left), groups: Vec::new(), votes: None }).iter().any(|defect| defect.is_fatal);
@@ -288,7 +288,7 @@ fn dynamic_quorum(given: &Input) -> Result<Value, VectorError> {
     Ok(json!({ "quorum_votes": votes }))
 }
 
-fn fork(given: &Input) -> Result<Value, VectorError> {
+fn dao_fork_outcome(given: &Input) -> Result<Value, VectorError> {
     let [adjusted_supply, in_escrow] = given.tokens_at(["adjusted_supply", "in_escrow"])?;
     let fork = Fork { adjusted_supply, in_escrow, threshold_bps: given.get("threshold_bps")?.whole()? };
     let sent = fork.sent(given.get("treasury")?.tokens()?);

@@ -15,7 +15,7 @@ use folkmoot_base::units::{Ratio, Ticks, Weight};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
-pub(super) const KINDS: &[Kind] = &[
+pub(super) const VECTOR_KINDS: &[Kind] = &[
     Kind::rule("optimistic_veto.aragon", aragon_veto),
     Kind::rule("optimistic_veto.snapshot_x", snapshot_x_status),
     Kind::rule("stakeholder_veto.optimism", stakeholder_veto),
@@ -28,14 +28,14 @@ fn verdict_after(rule: &Optimistic, elapsed: Ticks, objections: Weight, all: Wei
 }
 
 /// Aragon counts shares in millionths.
-const MILLION: u64 = 1_000_000;
+const PARTS_PER_MILLION: u64 = 1_000_000;
 
 /// What has been vetoed so far, by whom, and whether it was carried out.
 #[derive(Default)]
 struct Vetoes<'v> {
-    tally: u128,
-    by: BTreeSet<&'v str>,
-    executed: bool,
+    veto_weight: u128,
+    vetoers: BTreeSet<&'v str>,
+    is_executed: bool,
 }
 
 fn aragon_veto<'v>(given: &Input<'v>) -> Result<Value, VectorError> {
@@ -43,9 +43,9 @@ fn aragon_veto<'v>(given: &Input<'v>) -> Result<Value, VectorError> {
     let whole = |key: &str| given.get(key)?.whole();
     let (power, num, start, end) =
         (given.get("total_power")?.tokens()?, whole("min_veto_ratio_ppm")?, whole("start")?, whole("end")?);
-    let is_valid = power > 0 && (1..=MILLION).contains(&num);
+    let is_valid = power > 0 && (1..=PARTS_PER_MILLION).contains(&num);
     given.require(is_valid, "voting power above 0 and a ratio from 1 to 1000000", "the contract rejects other values")?;
-    let (share, window) = (Ratio { num, den: MILLION }, ticks(end.saturating_sub(start)));
+    let (share, window) = (Ratio { num, den: PARTS_PER_MILLION }, ticks(end.saturating_sub(start)));
     let rule = Optimistic { bites: Bites::AtEnd, ..Optimistic::of(window, Objections::Weight(share)) };
     let verdict = |elapsed: Ticks, tally: u128| {
         let [tally, all] = weight_scaling::fraction(given, share, [tally, power]).expect("the share has six decimals");
@@ -54,7 +54,7 @@ fn aragon_veto<'v>(given: &Input<'v>) -> Result<Value, VectorError> {
     let is_vetoed = |tally: u128| verdict(window, tally) == Verdict::Block;
     let says = |vetoes: &Vetoes, now: u64, word: Verdict| {
         let elapsed = now.checked_sub(start).map(ticks);
-        !vetoes.executed && elapsed.is_some_and(|elapsed| verdict(elapsed, vetoes.tally) == word)
+        !vetoes.is_executed && elapsed.is_some_and(|elapsed| verdict(elapsed, vetoes.veto_weight) == word)
     };
     // The rule decides which way the threshold is rounded.
     let rounded_down = share.floor_of_tokens(power);
@@ -66,13 +66,13 @@ fn aragon_veto<'v>(given: &Input<'v>) -> Result<Value, VectorError> {
     })?;
     let act = |vetoes: &mut Vetoes<'v>, now, veto: &Option<(&'v str, u128)>| match *veto {
         Some((holder, power)) => {
-            let taken = says(vetoes, now, Verdict::Open) && power > 0 && vetoes.by.insert(holder);
-            vetoes.tally += if taken { power } else { 0 };
+            let taken = says(vetoes, now, Verdict::Open) && power > 0 && vetoes.vetoers.insert(holder);
+            vetoes.veto_weight += if taken { power } else { 0 };
             taken
         }
         None => {
             let taken = says(vetoes, now, Verdict::Pass);
-            vetoes.executed |= taken;
+            vetoes.is_executed |= taken;
             taken
         }
     };
@@ -80,14 +80,14 @@ fn aragon_veto<'v>(given: &Input<'v>) -> Result<Value, VectorError> {
     let left = trace.replay(&mut vetoes, act, |vetoes, now| {
         json!({
             "open": says(vetoes, now, Verdict::Open),
-            "vetoed": is_vetoed(vetoes.tally),
+            "vetoed": is_vetoed(vetoes.veto_weight),
             "can_execute": says(vetoes, now, Verdict::Pass),
         })
     });
     Ok(json!({
         "min_veto_power": long(min_veto_power),
-        "veto_tally": long(vetoes.tally),
-        "executed": vetoes.executed,
+        "veto_tally": long(vetoes.veto_weight),
+        "executed": vetoes.is_executed,
         "at": left.seen,
         "rejected_events": left.refused,
     }))

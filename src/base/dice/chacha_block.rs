@@ -7,12 +7,12 @@
 /// The state: four rows of four words.
 type Row = [u32; 4];
 
-const CONSTANTS: Row = [0x6170_7865, 0x3320_646e, 0x7962_2d32, 0x6b20_6574];
+const CHACHA_CONSTANTS: Row = [0x6170_7865, 0x3320_646e, 0x7962_2d32, 0x6b20_6574];
 
 /// Block `counter` of stream `nonce` under a key, as eight little-endian numbers.
 pub fn block(key: &[u64; 4], counter: u64, nonce: u64) -> [u64; 8] {
     let words = |pair: [u64; 2]| [pair[0] as u32, (pair[0] >> 32) as u32, pair[1] as u32, (pair[1] >> 32) as u32];
-    let start = [CONSTANTS, words([key[0], key[1]]), words([key[2], key[3]]), words([counter, nonce])];
+    let start = [CHACHA_CONSTANTS, words([key[0], key[1]]), words([key[2], key[3]]), words([counter, nonce])];
     let [mut a, mut b, mut c, mut d] = start;
     for _ in 0..4 {
         (a, b, c, d) = quarter_rounds(a, b, c, d);

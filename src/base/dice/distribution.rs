@@ -48,10 +48,10 @@ pub enum Distribution {
 impl Distribution {
     /// The value below which a share `u` of draws falls, for `u` strictly between 0 and 1; at most 10^15 either way.
     pub fn quantile(&self, u: f64) -> f64 {
-        self.unbounded(u).clamp(-MOST, MOST)
+        self.unclamped_quantile(u).clamp(-MOST, MOST)
     }
 
-    fn unbounded(&self, u: f64) -> f64 {
+    fn unclamped_quantile(&self, u: f64) -> f64 {
         match *self {
             Distribution::Fixed(value) => value,
             Distribution::Uniform { low, high } => low + (high - low) * u,
@@ -70,7 +70,7 @@ impl Distribution {
             Distribution::Normal { .. }
             | Distribution::Lognormal { .. }
             | Distribution::Exponential { .. }
-            | Distribution::Pareto { .. } => self.unbounded(1.0 - 1e-6 / draws.max(1.0)),
+            | Distribution::Pareto { .. } => self.unclamped_quantile(1.0 - 1e-6 / draws.max(1.0)),
         }
     }
 

@@ -140,17 +140,17 @@ impl Key {
         let hash = name
             .bytes()
             .fold(0xcbf2_9ce4_8422_2325_u64, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0000_0100_0000_01b3));
-        Key(mix(hash))
+        Key(mix_bits(hash))
     }
 
     /// The key of the `n`-th thing under this one: the third proposal of a source, the ninth meeting of a body.
     pub fn nth(self, n: u64) -> Key {
-        Key(mix(self.0 ^ mix(n.wrapping_add(0x9e37_79b9_7f4a_7c15))))
+        Key(mix_bits(self.0 ^ mix_bits(n.wrapping_add(0x9e37_79b9_7f4a_7c15))))
     }
 }
 
 /// A bijective finaliser (David Stafford's variant 13).
-fn mix(mut x: u64) -> u64 {
+fn mix_bits(mut x: u64) -> u64 {
     x = (x ^ (x >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
     x = (x ^ (x >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
     x ^ (x >> 31)
@@ -183,7 +183,7 @@ impl Dice {
     /// The stream at an address, from position `start` on.
     pub fn stream(&self, purpose: Purpose, subject: Key, group: Key, start: u64) -> Stream {
         let key = [self.seed, self.replicate, subject.0, group.0];
-        Stream { key, nonce: purpose as u64, at: start, block: NO_BLOCK, numbers: [0; BLOCK as usize] }
+        Stream { key, nonce: purpose as u64, position: start, cached: NO_BLOCK, cached_numbers: [0; BLOCK as usize] }
     }
 
     /// The first uniform numbers at an address, as many as `numbers` holds, strictly between 0 and 1.
@@ -208,17 +208,17 @@ const BLOCK: u64 = 8;
 const NO_BLOCK: u64 = u64::MAX;
 
 /// Strictly between 0 and 1: the middle of one of 2^53 equal steps.
-fn between(number: u64) -> f64 {
-    const STEP: f64 = 1.0 / 9_007_199_254_740_992.0;
+fn to_open_unit_interval(number: u64) -> f64 {
+    const UNIFORM_SPACING: f64 = 1.0 / 9_007_199_254_740_992.0;
     // The upper half as a multiple of 2^32 above 2^84, the lower above 2^52: both exact, and many at once.
-    const HIGH: u64 = 0x4530_0000_0000_0000;
-    const LOW: u64 = 0x4330_0000_0000_0000;
-    const ABOVE: f64 = f64::from_bits(HIGH) + f64::from_bits(LOW);
+    const TWO_POW_84_BITS: u64 = 0x4530_0000_0000_0000;
+    const TWO_POW_52_BITS: u64 = 0x4330_0000_0000_0000;
+    const CONVERSION_BIAS: f64 = f64::from_bits(TWO_POW_84_BITS) + f64::from_bits(TWO_POW_52_BITS);
     let steps = number >> 11;
-    let high = f64::from_bits(HIGH | (steps >> 32)) - ABOVE;
-    let middle = high + f64::from_bits(LOW | (steps & 0xffff_ffff)) + 0.5;
+    let high = f64::from_bits(TWO_POW_84_BITS | (steps >> 32)) - CONVERSION_BIAS;
+    let middle = high + f64::from_bits(TWO_POW_52_BITS | (steps & 0xffff_ffff)) + 0.5;
     // The middle of the last step would be rounded up to 1.
-    (middle * STEP).min(1.0 - f64::EPSILON / 2.0)
+    (middle * UNIFORM_SPACING).min(1.0 - f64::EPSILON / 2.0)
 }
 
 /// Numbers in order of position. Each call takes exactly one position.
@@ -226,28 +226,28 @@ fn between(number: u64) -> f64 {
 pub struct Stream {
     key: [u64; 4],
     nonce: u64,
-    at: u64,
+    position: u64,
     /// Which block `numbers` is.
-    block: u64,
-    numbers: [u64; BLOCK as usize],
+    cached: u64,
+    cached_numbers: [u64; BLOCK as usize],
 }
 
 impl Stream {
     /// Goes to a position.
     pub fn seek(&mut self, position: u64) {
-        self.at = position;
+        self.position = position;
     }
 
     /// Strictly between 0 and 1.
     pub fn uniform(&mut self) -> f64 {
-        let wanted = self.at / BLOCK;
-        if wanted != self.block {
-            self.numbers = chacha_block::block(&self.key, wanted, self.nonce);
-            self.block = wanted;
+        let wanted = self.position / BLOCK;
+        if wanted != self.cached {
+            self.cached_numbers = chacha_block::block(&self.key, wanted, self.nonce);
+            self.cached = wanted;
         }
-        let number = self.numbers[(self.at % BLOCK) as usize];
-        self.at += 1;
-        between(number)
+        let number = self.cached_numbers[(self.position % BLOCK) as usize];
+        self.position += 1;
+        to_open_unit_interval(number)
     }
 
     /// The next uniform numbers, as many as `numbers` holds, strictly between 0 and 1.
@@ -262,16 +262,16 @@ impl Stream {
         }
         let mut generator = ChaCha8Rng::from_seed(seed);
         generator.set_stream(self.nonce);
-        if self.at > 0 {
-            generator.set_word_pos(2 * u128::from(self.at));
+        if self.position > 0 {
+            generator.set_word_pos(2 * u128::from(self.position));
         }
-        self.at += numbers.len() as u64;
+        self.position += numbers.len() as u64;
         let mut bytes = [0_u8; 1024];
         for chunk in numbers.chunks_mut(bytes.len() / 8) {
             let drawn = &mut bytes[..8 * chunk.len()];
             generator.fill_bytes(drawn);
             for (number, drawn) in chunk.iter_mut().zip(drawn.as_chunks().0) {
-                *number = between(u64::from_le_bytes(*drawn));
+                *number = to_open_unit_interval(u64::from_le_bytes(*drawn));
             }
         }
     }
@@ -361,7 +361,7 @@ mod tests {
 
     #[test]
     fn uniforms_stay_strictly_between_zero_and_one() {
-        assert!(between(0) > 0.0 && between(u64::MAX) < 1.0);
+        assert!(to_open_unit_interval(0) > 0.0 && to_open_unit_interval(u64::MAX) < 1.0);
         let mut stream = Dice::new(1, 1).stream(Purpose::Merit, Key::NONE, Key::NONE, 0);
         assert!((0..100_000).all(|_| {
             let u = stream.uniform();

@@ -27,7 +27,7 @@ impl Fraction {
 
     /// The float next to it, within one unit in the last place.
     pub fn value(&self) -> f64 {
-        quotient(&self.num, &self.den)
+        float_quotient(&self.num, &self.den)
     }
 }
 
@@ -38,7 +38,7 @@ impl fmt::Display for Fraction {
 }
 
 /// `num / den` as a float, within one unit in the last place, however big both are. `den` must not be zero.
-pub(crate) fn quotient(num: &BigUint, den: &BigUint) -> f64 {
+pub(crate) fn float_quotient(num: &BigUint, den: &BigUint) -> f64 {
     // Both are brought to where the quotient has 64 or 65 bits: more than a float keeps, and never too big for one.
     let shift = 64 + bit_length(den) - bit_length(num);
     let scaled = if shift >= 0 { (num << shift.unsigned_abs()) / den } else { num / (den << shift.unsigned_abs()) };
@@ -59,10 +59,10 @@ mod tests {
         for (num, den, value) in
             [(1_u64, 3_u64, 1.0_f64 / 3.0), (421, 2145, 421.0 / 2145.0), (0, 5, 0.0), (7, 1, 7.0), (3, 8, 0.375)]
         {
-            assert_eq!(quotient(&BigUint::from(num), &BigUint::from(den)).to_bits(), value.to_bits(), "{num}/{den}");
+            assert_eq!(float_quotient(&BigUint::from(num), &BigUint::from(den)).to_bits(), value.to_bits(), "{num}/{den}");
         }
         let huge = BigUint::from(1_u8) << 5_000_u32;
-        assert_eq!(quotient(&(&huge * 3_u8), &(&huge * 4_u8)).to_bits(), 0.75_f64.to_bits());
-        assert_eq!(quotient(&BigUint::from(1_u8), &huge).to_bits(), 0.0_f64.to_bits());
+        assert_eq!(float_quotient(&(&huge * 3_u8), &(&huge * 4_u8)).to_bits(), 0.75_f64.to_bits());
+        assert_eq!(float_quotient(&BigUint::from(1_u8), &huge).to_bits(), 0.0_f64.to_bits());
     }
 }

@@ -3,21 +3,21 @@
 //! Every number comes out with the bits of its plain twin in [`super`]: only sums, products, quotients and integers, in the twin's
 //! order, and no step that depends on a number's neighbours.
 
-use super::{CENTRE_COEFFICIENTS, MIDDLE_COEFFICIENTS, TAIL_COEFFICIENTS, evaluate_rational};
+use super::{CENTRE_QUANTILE_COEFFS, MIDDLE_COEFFS, TAIL_COEFFS, evaluate_rational};
 
 /// The natural logarithm of each number, as [`super::ln`]. Numbers must be positive, finite and not subnormal.
 pub fn ln(numbers: &mut [f64]) {
     // The coefficients and the reduction are those of `libm`, after FreeBSD's `e_log.c`.
-    const TO_HALF_ROOT: u64 = (0x3ff0_0000 - 0x3fe6_a09e) << 32;
-    const HALF_ROOT: u64 = 0x3fe6_a09e << 32;
+    const SQRT_HALF_TO_ONE_BITS: u64 = (0x3ff0_0000 - 0x3fe6_a09e) << 32;
+    const SQRT_HALF_BITS: u64 = 0x3fe6_a09e << 32;
     const MANTISSA_MASK: u64 = (1 << 52) - 1;
     // As an integer's bits are the lowest of a float in [2^52, 2^53), this much has to be taken off again.
-    const AS_FLOAT: u64 = 0x4330_0000_0000_0000;
+    const TWO_POW_52_BITS: u64 = 0x4330_0000_0000_0000;
     const EXPONENT_OFFSET: f64 = (1_u64 << 52) as f64 + 1023.0;
     for number in numbers {
-        let moved = number.to_bits().wrapping_add(TO_HALF_ROOT);
-        let exponent = f64::from_bits(AS_FLOAT | (moved >> 52)) - EXPONENT_OFFSET;
-        let f = f64::from_bits((moved & MANTISSA_MASK).wrapping_add(HALF_ROOT)) - 1.0;
+        let moved = number.to_bits().wrapping_add(SQRT_HALF_TO_ONE_BITS);
+        let exponent = f64::from_bits(TWO_POW_52_BITS | (moved >> 52)) - EXPONENT_OFFSET;
+        let f = f64::from_bits((moved & MANTISSA_MASK).wrapping_add(SQRT_HALF_BITS)) - 1.0;
         let hfsq = 0.5 * f * f;
         let s = f / (2.0 + f);
         let z = s * s;
@@ -57,7 +57,7 @@ fn normal_quantiles<const N: usize>(numbers: &mut [f64]) {
     given.copy_from_slice(numbers);
     for number in numbers.iter_mut() {
         let q = *number - 0.5;
-        *number = q * evaluate_rational(0.180_625 - q * q, &CENTRE_COEFFICIENTS);
+        *number = q * evaluate_rational(0.180_625 - q * q, &CENTRE_QUANTILE_COEFFS);
     }
     recompute_tails::<N>(given, numbers);
 }
@@ -74,10 +74,10 @@ fn recompute_tails<const N: usize>(given: &[f64], quantiles: &mut [f64]) {
     ln(roots);
     for (root, size) in roots.iter_mut().zip(&mut sizes) {
         *root = super::sqrt(-*root);
-        *size = evaluate_rational(*root - 1.6, &MIDDLE_COEFFICIENTS);
+        *size = evaluate_rational(*root - 1.6, &MIDDLE_COEFFS);
     }
     for ((place, root), size) in places.iter().zip(roots).zip(sizes) {
-        let size = if *root <= 5.0 { size } else { evaluate_rational(*root - 5.0, &TAIL_COEFFICIENTS) };
+        let size = if *root <= 5.0 { size } else { evaluate_rational(*root - 5.0, &TAIL_COEFFS) };
         quantiles[*place] = if given[*place] < 0.5 { -size } else { size };
     }
 }

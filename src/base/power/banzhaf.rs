@@ -5,7 +5,7 @@ use super::game::Game;
 use super::game_reduction::Reduction;
 use super::swings::Swings;
 use super::{Estimate, Method};
-use crate::math::fraction::{Fraction, quotient};
+use crate::math::fraction::{Fraction, float_quotient};
 use num_bigint::BigUint;
 
 /// The Banzhaf and Coleman power indices, which count swings: coalitions that win with a player and lose without.
@@ -83,7 +83,7 @@ impl Banzhaf {
     ///
     /// O(n W) for `n` players of total weight `W`, after equal weights are merged and common factors divided out.
     pub fn exact(game: &Game) -> Option<Banzhaf> {
-        swings(&Reduction::of(game), false).map(|found| Banzhaf::from_swings(&found))
+        swings(&Reduction::from_game(game), false).map(|found| Banzhaf::from_swings(&found))
     }
 
     /// The players that never turn a coalition, in order; `None` when sampled, where that cannot be known.
@@ -105,22 +105,22 @@ impl Banzhaf {
 
     /// By player, from what a member of each class turns.
     pub(super) fn from_swings(found: &Swings) -> Banzhaf {
-        let n_players = found.class_of.len();
+        let n_players = found.player_class.len();
         let aside = n_players - found.n_players;
-        let by_class: Vec<BigUint> = found.classes.iter().map(|by_size| by_size.iter().sum::<BigUint>() << aside).collect();
-        let by_player = found.class_of.iter().map(|class| class.map_or(BigUint::ZERO, |class| by_class[class].clone()));
-        let counts = Counts { n_players, winning: &found.winning << aside, swings: by_player.collect() };
+        let by_class: Vec<BigUint> = found.class_swings.iter().map(|by_size| by_size.iter().sum::<BigUint>() << aside).collect();
+        let by_player = found.player_class.iter().map(|class| class.map_or(BigUint::ZERO, |class| by_class[class].clone()));
+        let counts = Counts { n_players, winning: &found.n_winning << aside, swings: by_player.collect() };
         let coalitions = counts.coalitions();
         let losing = &coalitions - &counts.winning;
         let shares = |whole: &BigUint| -> Vec<Estimate> {
-            counts.swings.iter().map(|swings| Estimate::exact(quotient(swings, whole))).collect()
+            counts.swings.iter().map(|swings| Estimate::exact(float_quotient(swings, whole))).collect()
         };
         let shares_if_any = |whole: &BigUint| (whole.bits() > 0).then(|| shares(whole));
         Banzhaf {
             method: Method::Exact,
             absolute: shares(&(BigUint::from(1_u8) << n_players.saturating_sub(1))),
             normalised: shares_if_any(&counts.swings.iter().sum()),
-            act: Estimate::exact(quotient(&counts.winning, &coalitions)),
+            act: Estimate::exact(float_quotient(&counts.winning, &coalitions)),
             prevent: shares_if_any(&counts.winning),
             initiate: shares_if_any(&losing),
             counts: Some(counts),

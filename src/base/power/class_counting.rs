@@ -1,35 +1,35 @@
 //! Counts coalitions by their number of players from each class: for rules that depend only on that, with few classes and any
 //! number of players.
 
-use super::swings::{Swings, binomials};
+use super::swings::{Swings, binomial_row};
 use num_bigint::BigUint;
 
 /// Ways of drawing heads from classes of so many members.
-pub(super) fn ways(members: &[usize]) -> f64 {
+pub(super) fn count_compositions(members: &[usize]) -> f64 {
     members.iter().map(|&members| (members + 1) as f64).product()
 }
 
 /// Whether heads can be drawn in at most a million ways.
-pub(super) fn are_few(members: &[usize]) -> bool {
-    ways(members) <= 1e6
+pub(super) fn is_cheap_to_count(members: &[usize]) -> bool {
+    count_compositions(members) <= 1e6
 }
 
 /// The swings of a rule that asks only how many of each class are in.
 ///
 /// * `members`: players of each class; `class_of`: as in [`Swings`].
-pub(super) fn swings(members: &[usize], class_of: Vec<Option<usize>>, wins: impl Fn(&[usize]) -> bool) -> Swings {
-    let mut winning = BigUint::ZERO;
+pub(super) fn swings(members: &[usize], player_class: Vec<Option<usize>>, wins: impl Fn(&[usize]) -> bool) -> Swings {
+    let mut n_winning = BigUint::ZERO;
     for_each_composition(members, &mut |heads, ways| {
         if wins(heads) {
-            winning += ways;
+            n_winning += ways;
         }
     });
-    let classes = (0..members.len()).map(|class| turned_by(class, members, &wins));
-    Swings { class_of, n_players: members.iter().sum(), winning, classes: classes.collect() }
+    let classes = (0..members.len()).map(|class| class_swings_by_size(class, members, &wins));
+    Swings { player_class, n_players: members.iter().sum(), n_winning, class_swings: classes.collect() }
 }
 
 /// Coalitions of others that a member of the class turns, by their size.
-fn turned_by(class: usize, members: &[usize], wins: &impl Fn(&[usize]) -> bool) -> Vec<BigUint> {
+fn class_swings_by_size(class: usize, members: &[usize], wins: &impl Fn(&[usize]) -> bool) -> Vec<BigUint> {
     let mut by_size = vec![BigUint::ZERO; members.iter().sum()];
     let mut others = members.to_vec();
     let Some(fewer) = others[class].checked_sub(1) else { return by_size };
@@ -47,7 +47,7 @@ fn turned_by(class: usize, members: &[usize], wins: &impl Fn(&[usize]) -> bool) 
 
 /// Calls `visit` with every composition of a coalition, heads by class, and the number of coalitions that have it.
 fn for_each_composition(members: &[usize], visit: &mut impl FnMut(&[usize], &BigUint)) {
-    let rows: Vec<Vec<BigUint>> = members.iter().map(|&members| binomials(members)).collect();
+    let rows: Vec<Vec<BigUint>> = members.iter().map(|&members| binomial_row(members)).collect();
     visit_compositions(&rows, &mut Vec::new(), &BigUint::from(1_u8), visit);
 }
 

@@ -9,36 +9,36 @@
 //! computing power indices efficiently" (2000).
 
 use super::game_reduction::Reduction;
-use super::swings::{Census, binomials};
-use super::wide_counter::Wide;
+use super::swings::{CoalitionCounter, binomial_row};
+use super::wide_counter::WideCounter;
 use num_bigint::BigUint;
 
 /// Largest table, bytes.
-const MAX_BYTES: f64 = 5e8;
+const MAX_TABLE_BYTES: f64 = 5e8;
 
 struct CoalitionCountTable<'a, const LIMBS: usize> {
     game: &'a Reduction,
     /// Weights from 0 up to here, exclusive.
-    reach: usize,
+    limit: usize,
     /// One row, or one for each size.
-    rows: Vec<Wide<LIMBS>>,
+    rows: Vec<WideCounter<LIMBS>>,
     by_size: bool,
 }
 
 /// Machine operations that the table of a game takes; `None` where it would not fit into memory or into the counters.
-pub(super) fn cost(game: &Reduction, by_size: bool) -> Option<f64> {
+pub(super) fn estimated_operations(game: &Reduction, by_size: bool) -> Option<f64> {
     let n_players = game.n_players() as f64;
     let rows = if by_size { n_players + 1.0 } else { 1.0 };
-    let cells = rows * game.reach() as f64 * limb_count(game)? as f64;
-    let reads = if by_size { n_players * n_players } else { game.reach() as f64 };
+    let cells = rows * game.max_reachable_quota() as f64 * limb_count(game)? as f64;
+    let reads = if by_size { n_players * n_players } else { game.max_reachable_quota() as f64 };
     // Rows fill up as players come in, so that half of them are empty on average.
     let passes = if by_size { n_players / 2.0 } else { n_players };
-    (cells * 8.0 <= MAX_BYTES).then_some(cells * passes + reads * game.classes.len() as f64)
+    (cells * 8.0 <= MAX_TABLE_BYTES).then_some(cells * passes + reads * game.classes.len() as f64)
 }
 
-/// The table of a game; `None` as for [`cost`].
-pub(super) fn build(game: &Reduction, by_size: bool) -> Option<Box<dyn Census + '_>> {
-    cost(game, by_size)?;
+/// The table of a game; `None` as for [`estimated_operations`].
+pub(super) fn build_count_table(game: &Reduction, by_size: bool) -> Option<Box<dyn CoalitionCounter + '_>> {
+    estimated_operations(game, by_size)?;
     match limb_count(game)? {
         1 => Some(Box::new(CoalitionCountTable::<1>::new(game, by_size)?)),
         2 => Some(Box::new(CoalitionCountTable::<2>::new(game, by_size)?)),
@@ -56,17 +56,17 @@ fn limb_count(game: &Reduction) -> Option<usize> {
 
 impl<'a, const LIMBS: usize> CoalitionCountTable<'a, LIMBS> {
     fn new(game: &'a Reduction, by_size: bool) -> Option<CoalitionCountTable<'a, LIMBS>> {
-        let reach = usize::try_from(game.reach()).ok()?;
+        let limit = usize::try_from(game.max_reachable_quota()).ok()?;
         let n_rows = if by_size { game.n_players() + 1 } else { 1 };
-        let mut table = CoalitionCountTable { game, reach, rows: vec![Wide::ZERO; n_rows * reach], by_size };
+        let mut table = CoalitionCountTable { game, limit, rows: vec![WideCounter::ZERO; n_rows * limit], by_size };
         if let Some(nobody) = table.rows.first_mut() {
-            *nobody = Wide::one();
+            *nobody = WideCounter::one();
         }
         let mut so_far = 0;
         for (n_so_far, weight) in game.weights().enumerate() {
             // A player heavier than the reach is in no coalition that the table holds.
-            let Some(weight) = usize::try_from(weight).ok().filter(|&weight| weight < reach) else { continue };
-            so_far = (so_far + weight).min(reach - 1);
+            let Some(weight) = usize::try_from(weight).ok().filter(|&weight| weight < limit) else { continue };
+            so_far = (so_far + weight).min(limit - 1);
             if by_size { table.add_player_by_size(weight, n_so_far, so_far) } else { table.add_player(weight, so_far) }
         }
         table.take_prefix_sums();
@@ -76,7 +76,7 @@ impl<'a, const LIMBS: usize> CoalitionCountTable<'a, LIMBS> {
     /// One more player, sizes told apart; `heaviest` bounds what coalitions weigh afterwards.
     fn add_player_by_size(&mut self, weight: usize, n_so_far: usize, heaviest: usize) {
         for size in (0..=n_so_far).rev() {
-            let (smaller, larger) = self.rows[size * self.reach..(size + 2) * self.reach].split_at_mut(self.reach);
+            let (smaller, larger) = self.rows[size * self.limit..(size + 2) * self.limit].split_at_mut(self.limit);
             for (with, without) in larger[weight..=heaviest].iter_mut().zip(smaller.iter()) {
                 with.add(*without);
             }
@@ -92,8 +92,8 @@ impl<'a, const LIMBS: usize> CoalitionCountTable<'a, LIMBS> {
     }
 
     fn take_prefix_sums(&mut self) {
-        for row in self.rows.chunks_exact_mut(self.reach.max(1)) {
-            let mut sum = Wide::ZERO;
+        for row in self.rows.chunks_exact_mut(self.limit.max(1)) {
+            let mut sum = WideCounter::ZERO;
             for cell in row {
                 sum.add(*cell);
                 *cell = sum;
@@ -102,11 +102,11 @@ impl<'a, const LIMBS: usize> CoalitionCountTable<'a, LIMBS> {
     }
 
     /// Coalitions of `size` below `limit` without one player of weight `weight`.
-    fn count_without_player(&self, weight: u64, size: usize, limit: u128) -> Wide<LIMBS> {
-        let mut sum = Wide::ZERO;
+    fn count_without_player(&self, weight: u64, size: usize, limit: u128) -> WideCounter<LIMBS> {
+        let mut sum = WideCounter::ZERO;
         let (mut row, mut below, mut odd) = (size, limit, false);
         while let Some(cell) = usize::try_from(below).ok().and_then(|below| below.checked_sub(1)) {
-            let count = self.rows[row * self.reach + cell];
+            let count = self.rows[row * self.limit + cell];
             if odd {
                 sum.subtract(count)
             } else {
@@ -123,17 +123,17 @@ impl<'a, const LIMBS: usize> CoalitionCountTable<'a, LIMBS> {
     }
 }
 
-impl<const LIMBS: usize> Census for CoalitionCountTable<'_, LIMBS> {
+impl<const LIMBS: usize> CoalitionCounter for CoalitionCountTable<'_, LIMBS> {
     fn lighter(&self, without: Option<usize>, limits: &[u128]) -> Vec<BigUint> {
         let n_others = self.game.n_players() - usize::from(without.is_some());
         let weight = without.map(|class| self.game.classes[class].weight);
-        let total = self.game.total - u128::from(weight.unwrap_or(0));
-        let everyone = if self.by_size { binomials(n_others) } else { vec![BigUint::from(1_u8) << n_others] };
+        let total = self.game.total_weight - u128::from(weight.unwrap_or(0));
+        let everyone = if self.by_size { binomial_row(n_others) } else { vec![BigUint::from(1_u8) << n_others] };
         let count = |(size, &limit): (usize, &u128)| match weight {
             _ if limit == 0 => BigUint::ZERO,
             _ if limit > total => everyone[size].clone(),
-            Some(weight) => self.count_without_player(weight, size, limit).big(),
-            None => self.rows[size * self.reach + limit as usize - 1].big(),
+            Some(weight) => self.count_without_player(weight, size, limit).to_biguint(),
+            None => self.rows[size * self.limit + limit as usize - 1].to_biguint(),
         };
         limits.iter().enumerate().map(count).collect()
     }

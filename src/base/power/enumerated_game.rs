@@ -9,7 +9,7 @@ use num_bigint::BigUint;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Listed {
     n_players: usize,
-    won: Vec<bool>,
+    is_winning: Vec<bool>,
 }
 
 /// The indices that rest on minimal winning coalitions or on critical players, by player; each sums to 1.
@@ -37,7 +37,7 @@ impl Listed {
     ///
     /// * `wins`: whether the coalition with these bits wins. Joining must never turn winning into losing.
     pub fn of(n_players: usize, wins: impl Fn(u32) -> bool) -> Option<Listed> {
-        (n_players <= MAX_PLAYERS).then(|| Listed { n_players, won: (0..1 << n_players).map(wins).collect() })
+        (n_players <= MAX_PLAYERS).then(|| Listed { n_players, is_winning: (0..1 << n_players).map(wins).collect() })
     }
 
     /// A game of weights written out; `None` with more than 20 players.
@@ -50,10 +50,10 @@ impl Listed {
 
     /// The indices of minimal winning coalitions; `None` where all coalitions win or none does.
     pub fn minimal(&self) -> Option<Minimal> {
-        let mut minimal = Splits::new(self.n_players);
-        let mut broken = Splits::new(self.n_players);
-        for coalition in 0..self.won.len() {
-            let critical = self.critical(coalition);
+        let mut minimal = PowerShareCounts::new(self.n_players);
+        let mut broken = PowerShareCounts::new(self.n_players);
+        for coalition in 0..self.is_winning.len() {
+            let critical = self.critical_members(coalition);
             if critical > 0 {
                 broken.add(critical);
             }
@@ -64,15 +64,15 @@ impl Listed {
         Some(Minimal {
             n_minimal: minimal.n_coalitions,
             deegan_packel: minimal.equal_shares()?,
-            holler: minimal.memberships()?,
+            holler: minimal.membership_shares()?,
             johnston: broken.equal_shares()?,
         })
     }
 
     /// The members without whom a winning coalition loses.
-    fn critical(&self, coalition: usize) -> usize {
-        let breaks = |player: &usize| coalition >> player & 1 == 1 && !self.won[coalition ^ (1 << player)];
-        if !self.won[coalition] {
+    fn critical_members(&self, coalition: usize) -> usize {
+        let breaks = |player: &usize| coalition >> player & 1 == 1 && !self.is_winning[coalition ^ (1 << player)];
+        if !self.is_winning[coalition] {
             return 0;
         }
         (0..self.n_players).filter(breaks).fold(0, |players, player| players | 1 << player)
@@ -81,57 +81,57 @@ impl Listed {
     /// What a player turns, one class per player.
     pub(super) fn swings(&self) -> Swings {
         let mut by_size = vec![vec![0_u64; self.n_players]; self.n_players];
-        for coalition in 0..self.won.len() {
-            for player in members(self.critical(coalition)) {
+        for coalition in 0..self.is_winning.len() {
+            for player in coalition_members(self.critical_members(coalition)) {
                 by_size[player][coalition.count_ones() as usize - 1] += 1;
             }
         }
         Swings {
-            class_of: (0..self.n_players).map(Some).collect(),
+            player_class: (0..self.n_players).map(Some).collect(),
             n_players: self.n_players,
-            winning: self.won.iter().filter(|&&won| won).count().into(),
-            classes: by_size.into_iter().map(|sizes| sizes.into_iter().map(Into::into).collect()).collect(),
+            n_winning: self.is_winning.iter().filter(|&&won| won).count().into(),
+            class_swings: by_size.into_iter().map(|sizes| sizes.into_iter().map(Into::into).collect()).collect(),
         }
     }
 }
 
 /// Coalitions whose unit of power is split among some of their members.
-struct Splits {
+struct PowerShareCounts {
     n_coalitions: u64,
     /// Coalitions by player and by how many share: `[player][sharers]`.
-    shared: Vec<Vec<u64>>,
+    counts_by_n_sharers: Vec<Vec<u64>>,
 }
 
-impl Splits {
-    fn new(n_players: usize) -> Splits {
-        Splits { n_coalitions: 0, shared: vec![vec![0; n_players + 1]; n_players] }
+impl PowerShareCounts {
+    fn new(n_players: usize) -> PowerShareCounts {
+        PowerShareCounts { n_coalitions: 0, counts_by_n_sharers: vec![vec![0; n_players + 1]; n_players] }
     }
 
     fn add(&mut self, sharers: usize) {
         self.n_coalitions += 1;
-        for player in members(sharers) {
-            self.shared[player][sharers.count_ones() as usize] += 1;
+        for player in coalition_members(sharers) {
+            self.counts_by_n_sharers[player][sharers.count_ones() as usize] += 1;
         }
     }
 
     /// One unit for each coalition, split equally.
     fn equal_shares(&self) -> Option<Vec<Fraction>> {
-        let common = (1..=self.shared.len() as u64).fold(1, |lcm, k| lcm / crate::units::gcd(lcm, k) * k);
+        let common = (1..=self.counts_by_n_sharers.len() as u64).fold(1, |lcm, k| lcm / crate::units::gcd(lcm, k) * k);
         let share =
             |counts: &Vec<u64>| -> u64 { (1_u64..).zip(&counts[1..]).map(|(sharers, count)| count * (common / sharers)).sum() };
         let whole = BigUint::from(common) * self.n_coalitions;
-        self.shared.iter().map(|counts| Fraction::new(share(counts).into(), whole.clone())).collect()
+        self.counts_by_n_sharers.iter().map(|counts| Fraction::new(share(counts).into(), whole.clone())).collect()
     }
 
     /// One unit for each membership.
-    fn memberships(&self) -> Option<Vec<Fraction>> {
-        let by_player: Vec<u64> = self.shared.iter().map(|counts| counts.iter().sum()).collect();
+    fn membership_shares(&self) -> Option<Vec<Fraction>> {
+        let by_player: Vec<u64> = self.counts_by_n_sharers.iter().map(|counts| counts.iter().sum()).collect();
         let all: u64 = by_player.iter().sum();
         by_player.into_iter().map(|own| Fraction::new(own.into(), all.into())).collect()
     }
 }
 
-fn members(coalition: usize) -> impl Iterator<Item = usize> {
+fn coalition_members(coalition: usize) -> impl Iterator<Item = usize> {
     (0..usize::BITS as usize).filter(move |player| coalition >> player & 1 == 1)
 }
 

@@ -6,8 +6,8 @@
 use super::class_counting;
 use super::dynamic_programming;
 use super::game_reduction::Reduction;
-use super::meet_in_middle::{self, Halves};
-use super::swings::{Census, Swings};
+use super::meet_in_middle::{self, MeetInMiddleCounter};
+use super::swings::{CoalitionCounter, Swings};
 use num_bigint::BigUint;
 
 /// Largest cost of an exact answer, in machine operations: a few seconds.
@@ -15,41 +15,41 @@ const MAX_STEPS: f64 = 2e9;
 
 /// The swings of a game, or `None` where counting would take too long. Sizes are told apart where `by_size` or the game asks.
 pub(super) fn swings(game: &Reduction, by_size: bool) -> Option<Swings> {
-    let by_size = by_size || !game.is_flat();
-    let table = dynamic_programming::cost(game, by_size).unwrap_or(f64::INFINITY);
-    let (halves, heads) = (meet_in_middle::cost(game), cost_by_heads(game));
+    let by_size = by_size || !game.has_constant_quota();
+    let table = dynamic_programming::estimated_operations(game, by_size).unwrap_or(f64::INFINITY);
+    let (halves, heads) = (meet_in_middle::estimated_operations(game), class_counting_cost(game));
     let least = table.min(halves).min(heads);
     if least > MAX_STEPS {
         return None;
     }
     // Heads first: where costs are near each other it needs the least memory.
     if heads <= least {
-        return Some(by_heads(game));
+        return Some(swings_by_class_counting(game));
     }
     if halves <= least {
-        return Some(swings_from_census(game, by_size, &Halves(game)));
+        return Some(swings_from_counts(game, by_size, &MeetInMiddleCounter(game)));
     }
-    dynamic_programming::build(game, by_size).map(|table| swings_from_census(game, by_size, table.as_ref()))
+    dynamic_programming::build_count_table(game, by_size).map(|table| swings_from_counts(game, by_size, table.as_ref()))
 }
 
 /// Machine operations that counting heads of each weight takes.
-fn cost_by_heads(game: &Reduction) -> f64 {
+fn class_counting_cost(game: &Reduction) -> f64 {
     // A product of two numbers of `n` bits and a sum, with their allocations, for each way and question.
     let limbs = (game.n_players() / 64 + 1) as f64;
-    class_counting::ways(&game.members()) * (100.0 + limbs * limbs) * 2.0 * (game.classes.len() + 1) as f64
+    class_counting::count_compositions(&game.class_sizes()) * (100.0 + limbs * limbs) * 2.0 * (game.classes.len() + 1) as f64
 }
 
-fn by_heads(game: &Reduction) -> Swings {
+fn swings_by_class_counting(game: &Reduction) -> Swings {
     let wins = |heads: &[usize]| {
         let parts = heads.iter().zip(&game.classes).map(|(&n, class)| n as u128 * u128::from(class.weight));
         parts.sum::<u128>() >= game.quotas[heads.iter().sum::<usize>()]
     };
-    let found = class_counting::swings(&game.members(), game.class_of.clone(), wins);
-    let winning = if game.dual { (BigUint::from(1_u8) << found.n_players) - found.winning } else { found.winning };
-    Swings { winning, ..found }
+    let found = class_counting::swings(&game.class_sizes(), game.player_class.clone(), wins);
+    let n_winning = if game.is_dual { (BigUint::from(1_u8) << found.n_players) - found.n_winning } else { found.n_winning };
+    Swings { n_winning, ..found }
 }
 
-fn swings_from_census(game: &Reduction, by_size: bool, census: &dyn Census) -> Swings {
+fn swings_from_counts(game: &Reduction, by_size: bool, census: &dyn CoalitionCounter) -> Swings {
     let n_players = game.n_players();
     let n_limits = if by_size { n_players } else { 1 };
     let too_light = &game.quotas[..n_limits];
@@ -61,8 +61,8 @@ fn swings_from_census(game: &Reduction, by_size: bool, census: &dyn Census) -> S
     });
     let all_sizes = if by_size { &game.quotas[..] } else { too_light };
     let losing: BigUint = census.lighter(None, all_sizes).into_iter().sum();
-    let winning = if game.dual { losing } else { (BigUint::from(1_u8) << n_players) - losing };
-    Swings { class_of: game.class_of.clone(), n_players, winning, classes: classes.collect() }
+    let n_winning = if game.is_dual { losing } else { (BigUint::from(1_u8) << n_players) - losing };
+    Swings { player_class: game.player_class.clone(), n_players, n_winning, class_swings: classes.collect() }
 }
 
 #[cfg(test)]
@@ -81,12 +81,12 @@ mod tests {
         ) {
             for game in [Game::weighted(&weights, quota), Game::double_majority(&weights, heads, quota, alone)] {
                 let Ok(game) = game else { continue };
-                let small = Reduction::of(&game);
-                for by_size in [true, !small.is_flat()] {
-                    let by_table = dynamic_programming::build(&small, by_size).expect("small numbers fit");
-                    let by_table = swings_from_census(&small, by_size, by_table.as_ref());
-                    prop_assert_eq!(&by_table, &swings_from_census(&small, by_size, &Halves(&small)));
-                    prop_assert!(!by_size || by_table == by_heads(&small));
+                let small = Reduction::from_game(&game);
+                for by_size in [true, !small.has_constant_quota()] {
+                    let by_table = dynamic_programming::build_count_table(&small, by_size).expect("small numbers fit");
+                    let by_table = swings_from_counts(&small, by_size, by_table.as_ref());
+                    prop_assert_eq!(&by_table, &swings_from_counts(&small, by_size, &MeetInMiddleCounter(&small)));
+                    prop_assert!(!by_size || by_table == swings_by_class_counting(&small));
                 }
             }
         }

@@ -17,7 +17,7 @@ use thiserror::Error;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Game {
     weights: Vec<u64>,
-    total: u128,
+    total_weight: u128,
     /// Weight needed by number of heads, 0 to the number of players; never rising. `total + 1` means that no weight is enough.
     quotas: Vec<u128>,
 }
@@ -102,7 +102,7 @@ impl Game {
         }
         let quotas: Vec<u128> = quotas.iter().map(|&quota| quota.min(total + 1)).collect();
         match quotas.is_sorted_by(|fewer, more| fewer >= more) {
-            true => Ok(Game { weights: weights.to_vec(), total, quotas }),
+            true => Ok(Game { weights: weights.to_vec(), total_weight: total, quotas }),
             false => Err(GameError::Perverse),
         }
     }
@@ -112,8 +112,8 @@ impl Game {
     ///
     /// An optimistic body, where silence carries and objections stop, is the dual of the body that has to say yes.
     pub fn dual(&self) -> Game {
-        let quotas = self.quotas.iter().rev().map(|quota| self.total + 1 - quota).collect();
-        Game { weights: self.weights.clone(), total: self.total, quotas }
+        let quotas = self.quotas.iter().rev().map(|quota| self.total_weight + 1 - quota).collect();
+        Game { weights: self.weights.clone(), total_weight: self.total_weight, quotas }
     }
 
     /// Whether so many heads with so much weight win.
@@ -133,7 +133,7 @@ impl Game {
 
     /// Weight of all players together.
     pub fn total(&self) -> u128 {
-        self.total
+        self.total_weight
     }
 
     /// Weight needed by number of heads, from 0 to all; `total + 1` where no weight is enough.
@@ -150,7 +150,7 @@ impl Game {
     /// The veto players, in order: all others together lose without them.
     pub fn blockers(&self) -> Vec<usize> {
         let rest = self.n_players().saturating_sub(1);
-        (0..self.n_players()).filter(|&i| !self.wins(rest, self.total - u128::from(self.weights[i]))).collect()
+        (0..self.n_players()).filter(|&i| !self.wins(rest, self.total_weight - u128::from(self.weights[i]))).collect()
     }
 
     /// Fewest players that win together.
@@ -160,7 +160,7 @@ impl Game {
 
     /// Fewest players without whom all others together lose.
     pub fn nakamoto_block(&self) -> usize {
-        let stop = |heads, weight| !self.wins(self.n_players() - heads, self.total - weight);
+        let stop = |heads, weight| !self.wins(self.n_players() - heads, self.total_weight - weight);
         fewest(&largest_first(&*self.weights), stop).unwrap_or(self.n_players())
     }
 }

@@ -18,24 +18,24 @@ pub(super) struct Reduction {
     /// Lightest first.
     pub(super) classes: Vec<Class>,
     /// Class of each player of the whole game; `None` for those left aside.
-    pub(super) class_of: Vec<Option<usize>>,
+    pub(super) player_class: Vec<Option<usize>>,
     /// Weight needed by number of heads.
     pub(super) quotas: Vec<u128>,
     /// Weight of all.
-    pub(super) total: u128,
+    pub(super) total_weight: u128,
     /// Whether this is the dual of the game asked about. Swings are the same, what wins there loses here.
-    pub(super) dual: bool,
+    pub(super) is_dual: bool,
 }
 
 impl Reduction {
     /// The small twin of a game.
-    pub(super) fn of(game: &Game) -> Reduction {
+    pub(super) fn from_game(game: &Game) -> Reduction {
         let reach = |game: &Game| highest_reachable_quota(game.quotas(), game.total());
         let dual = game.dual();
         if reach(&dual) < reach(game) { Reduction::by_class(&dual, true) } else { Reduction::by_class(game, false) }
     }
 
-    fn by_class(game: &Game, dual: bool) -> Reduction {
+    fn by_class(game: &Game, is_dual: bool) -> Reduction {
         // Where heads count, a player without weight is still one of them.
         let keeps_zeros = !game.is_flat();
         let mut distinct: Vec<u64> = game.weights().iter().copied().filter(|&weight| weight > 0 || keeps_zeros).collect();
@@ -43,16 +43,16 @@ impl Reduction {
         distinct.sort_unstable();
         distinct.dedup();
         let factor = distinct.iter().copied().fold(0, crate::units::gcd).max(1);
-        let class_of: Vec<Option<usize>> = game.weights().iter().map(|weight| distinct.binary_search(weight).ok()).collect();
+        let player_class: Vec<Option<usize>> = game.weights().iter().map(|weight| distinct.binary_search(weight).ok()).collect();
         let mut members = vec![0; distinct.len()];
-        class_of.iter().flatten().for_each(|class| members[*class] += 1);
+        player_class.iter().flatten().for_each(|class| members[*class] += 1);
         let classes = distinct.iter().zip(members).map(|(weight, members)| Class { weight: weight / factor, members });
         Reduction {
             classes: classes.collect(),
             quotas: game.quotas()[..=n_players].iter().map(|quota| quota.div_ceil(u128::from(factor))).collect(),
-            total: game.total() / u128::from(factor),
-            class_of,
-            dual,
+            total_weight: game.total() / u128::from(factor),
+            player_class,
+            is_dual,
         }
     }
 
@@ -62,18 +62,18 @@ impl Reduction {
     }
 
     /// Number of players of each class.
-    pub(super) fn members(&self) -> Vec<usize> {
+    pub(super) fn class_sizes(&self) -> Vec<usize> {
         self.classes.iter().map(|class| class.members).collect()
     }
 
     /// Whether the number of heads does not matter.
-    pub(super) fn is_flat(&self) -> bool {
+    pub(super) fn has_constant_quota(&self) -> bool {
         self.quotas.first() == self.quotas.last()
     }
 
     /// All weights that can be too little lie below: the largest quota that can be reached at all.
-    pub(super) fn reach(&self) -> u128 {
-        highest_reachable_quota(&self.quotas, self.total)
+    pub(super) fn max_reachable_quota(&self) -> u128 {
+        highest_reachable_quota(&self.quotas, self.total_weight)
     }
 
     /// Weights of all players, lightest first.
@@ -93,17 +93,17 @@ mod tests {
     #[test]
     fn equal_weights_merge_and_common_factors_go() {
         let game = Game::weighted(&[4_000_000, 0, 2_000_000, 4_000_000], 5_000_000).expect("a game");
-        let small = Reduction::of(&game);
+        let small = Reduction::from_game(&game);
         assert_eq!(small.classes, [Class { weight: 1, members: 1 }, Class { weight: 2, members: 2 }]);
-        assert_eq!(small.class_of, [Some(1), None, Some(0), Some(1)]);
-        assert_eq!((small.quotas.as_slice(), small.total, small.dual), ([3; 4].as_slice(), 5, false));
+        assert_eq!(small.player_class, [Some(1), None, Some(0), Some(1)]);
+        assert_eq!((small.quotas.as_slice(), small.total_weight, small.is_dual), ([3; 4].as_slice(), 5, false));
     }
 
     #[test]
     fn the_lower_quota_of_a_game_and_its_dual_is_counted() {
         let game = Game::weighted(&[1; 10], 9).expect("a game");
-        let small = Reduction::of(&game);
-        assert!(small.dual);
-        assert_eq!(small.reach(), 2);
+        let small = Reduction::from_game(&game);
+        assert!(small.is_dual);
+        assert_eq!(small.max_reachable_quota(), 2);
     }
 }

@@ -7,16 +7,16 @@
 //! Horowitz and Sahni, "Computing Partitions with Applications to the Knapsack Problem" (1974).
 
 use super::game_reduction::Reduction;
-use super::swings::Census;
+use super::swings::CoalitionCounter;
 use num_bigint::BigUint;
 
 /// Most players: the lists of one half then take a few megabytes.
 const MAX_PLAYERS: usize = 36;
 
-pub(super) struct Halves<'a>(pub(super) &'a Reduction);
+pub(super) struct MeetInMiddleCounter<'a>(pub(super) &'a Reduction);
 
 /// Machine operations that an answer takes; infinite with too many players.
-pub(super) fn cost(game: &Reduction) -> f64 {
+pub(super) fn estimated_operations(game: &Reduction) -> f64 {
     let n_players = game.n_players();
     if n_players > MAX_PLAYERS {
         return f64::INFINITY;
@@ -25,7 +25,7 @@ pub(super) fn cost(game: &Reduction) -> f64 {
     4.0 * list * (n_players + 1) as f64 * (game.classes.len() + 1) as f64
 }
 
-impl Census for Halves<'_> {
+impl CoalitionCounter for MeetInMiddleCounter<'_> {
     fn lighter(&self, without: Option<usize>, limits: &[u128]) -> Vec<BigUint> {
         let mut weights: Vec<u64> = self.0.weights().collect();
         if let Some(class) = without {
@@ -38,7 +38,7 @@ impl Census for Halves<'_> {
         for (left_size, lefts) in left.iter().enumerate() {
             for (right_size, rights) in right.iter().enumerate() {
                 let size = if limits.len() > 1 { left_size + right_size } else { 0 };
-                counts[size] += pairs_below(lefts, rights, limits[size]);
+                counts[size] += count_pairs_below(lefts, rights, limits[size]);
             }
         }
         counts.into_iter().map(BigUint::from).collect()
@@ -61,7 +61,7 @@ fn sums_by_size(weights: &[u64]) -> Vec<Vec<u128>> {
 }
 
 /// Pairs whose sum stays below the limit.
-fn pairs_below(lefts: &[u128], rights: &[u128], limit: u128) -> u64 {
+fn count_pairs_below(lefts: &[u128], rights: &[u128], limit: u128) -> u64 {
     let mut fitting = rights.len();
     let mut pairs = 0;
     for left in lefts {

@@ -39,10 +39,10 @@ pub struct Body {
 }
 
 /// Most ways of choosing heads from players of one kind each that are counted in the middle of a run: about a millisecond.
-const QUICK_WAYS: usize = 1 << QUICK_KINDS;
+const MAX_QUICK_WORK: usize = 1 << MAX_QUICK_CLASSES;
 
 /// Most kinds of players that have so few ways.
-const QUICK_KINDS: usize = 10;
+const MAX_QUICK_CLASSES: usize = 10;
 
 impl Body {
     /// Number of players, which is that of the seats unless they are drawn.
@@ -83,7 +83,7 @@ impl Body {
         let mut members: BTreeMap<(usize, u64), usize> = BTreeMap::new();
         for kind in kinds.iter().flatten() {
             *members.entry(*kind).or_default() += 1;
-            if members.len() > QUICK_KINDS {
+            if members.len() > MAX_QUICK_CLASSES {
                 return None;
             }
         }
@@ -92,7 +92,10 @@ impl Body {
             let equal = || kinds.iter().map(|kind| if kind.is_some() { 1.0 / players } else { 0.0 }).collect();
             return Some([(); 2].map(|()| equal()));
         }
-        members.values().try_fold(1_usize, |ways, members| ways.checked_mul(members + 1)).filter(|ways| *ways <= QUICK_WAYS)?;
+        members
+            .values()
+            .try_fold(1_usize, |ways, members| ways.checked_mul(members + 1))
+            .filter(|ways| *ways <= MAX_QUICK_WORK)?;
         let (banzhaf, shapley) = match &self.form {
             Form::Weights(game) => (Banzhaf::exact(game)?, Shapley::exact(game)?),
             Form::Groups(game) => game.counted()?,
@@ -153,13 +156,13 @@ impl Power {
             nakamoto_block,
         };
         match body.drawn_from {
-            Some(seats) => power.before_the_draw(body.n_players(), seats),
+            Some(seats) => power.before_panel_draw(body.n_players(), seats),
             None => power,
         }
     }
 
     /// That of all seats, from that of the equal members of a panel. A seat that need not be drawn is never needed.
-    fn before_the_draw(self, members: usize, seats: usize) -> Power {
+    fn before_panel_draw(self, members: usize, seats: usize) -> Power {
         let chance = members as f64 / seats as f64;
         let by_chance = |shares: Vec<Estimate>| {
             let Estimate { value, low, high } = shares[0];

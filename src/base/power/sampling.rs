@@ -11,7 +11,7 @@ use crate::dice::Stream;
 use crate::math;
 
 /// Standard errors to each side of a 95 % interval.
-pub(super) const Z: f64 = 1.959_963_984_540_054;
+pub(super) const Z_95: f64 = 1.959_963_984_540_054;
 
 impl Banzhaf {
     /// From random coalitions, with intervals. See [`sampled_banzhaf`].
@@ -21,19 +21,19 @@ impl Banzhaf {
 
     /// By counting where that is quick, else sampled.
     pub fn of(game: &Game, stream: &mut Stream) -> Banzhaf {
-        Banzhaf::exact(game).unwrap_or_else(|| Banzhaf::sampled(game, draws(game.n_players()), stream))
+        Banzhaf::exact(game).unwrap_or_else(|| Banzhaf::sampled(game, default_draw_count(game.n_players()), stream))
     }
 }
 
 impl Shapley {
     /// From random orders, with intervals. See [`sampled_shapley`].
     pub fn sampled(game: &Game, draws: u32, stream: &mut Stream) -> Shapley {
-        shapley(game.n_players(), draws, stream, |order| pivot(game, order))
+        shapley(game.n_players(), draws, stream, |order| pivot_position(game, order))
     }
 
     /// By counting where that is quick, else sampled.
     pub fn of(game: &Game, stream: &mut Stream) -> Shapley {
-        Shapley::exact(game).unwrap_or_else(|| Shapley::sampled(game, draws(game.n_players()), stream))
+        Shapley::exact(game).unwrap_or_else(|| Shapley::sampled(game, default_draw_count(game.n_players()), stream))
     }
 }
 
@@ -81,7 +81,7 @@ pub fn sampled_shapley(n_players: usize, draws: u32, stream: &mut Stream, wins: 
 }
 
 /// Draws that take about a second for so many players.
-pub(super) fn draws(n_players: usize) -> u32 {
+pub(super) fn default_draw_count(n_players: usize) -> u32 {
     (50_000_000 / n_players.max(1)).clamp(100, 100_000) as u32
 }
 
@@ -102,7 +102,7 @@ fn mark_swing_players(game: &Game, coalition: &[bool], turns: &mut [bool]) -> bo
 }
 
 /// The place in the order of the player who turns the decision.
-fn pivot(game: &Game, order: &[usize]) -> Option<usize> {
+fn pivot_position(game: &Game, order: &[usize]) -> Option<usize> {
     let mut weight = 0;
     order.iter().enumerate().position(|(before, &player)| {
         weight += u128::from(game.weights()[player]);
@@ -112,20 +112,20 @@ fn pivot(game: &Game, order: &[usize]) -> Option<usize> {
 
 /// What is counted of one player over all draws.
 #[derive(Clone, Copy, Default)]
-struct Swings {
+struct SwingCounts {
     /// Draws in which leaving would have turned the decision.
-    leaving: f64,
+    n_swings_by_leaving: f64,
     /// Draws in which joining would have turned it.
-    joining: f64,
+    n_swings_by_joining: f64,
     /// Players who could have turned it, summed over the draws in which this one could.
-    alongside: f64,
+    n_joint_swings: f64,
 }
 
 /// See [`sampled_banzhaf`]; `look` says who wins and marks the players who turn it.
 fn banzhaf(n_players: usize, draws: u32, stream: &mut Stream, mut look: impl FnMut(&[bool], &mut [bool]) -> bool) -> Banzhaf {
     let mut coalition = vec![false; n_players];
     let mut turns = vec![false; n_players];
-    let mut seen = vec![Swings::default(); n_players];
+    let mut seen = vec![SwingCounts::default(); n_players];
     // `turned` and `turned_squared` sum over draws the number of players who could have turned the decision.
     let (mut won, mut turned, mut turned_squared, mut with_turns) = (0.0, 0.0_f64, 0.0_f64, 0.0);
     for _ in 0..draws {
@@ -137,21 +137,21 @@ fn banzhaf(n_players: usize, draws: u32, stream: &mut Stream, mut look: impl FnM
         turned_squared += n_turns * n_turns;
         with_turns += f64::from(u8::from(n_turns > 0.0));
         for (player, _) in turns.iter().enumerate().filter(|(_, turn)| **turn) {
-            let counter = if winning { &mut seen[player].leaving } else { &mut seen[player].joining };
+            let counter = if winning { &mut seen[player].n_swings_by_leaving } else { &mut seen[player].n_swings_by_joining };
             *counter += 1.0;
-            seen[player].alongside += n_turns;
+            seen[player].n_joint_swings += n_turns;
         }
     }
     let n = f64::from(draws);
-    let shares = |count: fn(&Swings) -> f64, whole: f64| seen.iter().map(|of| wilson(count(of), whole)).collect();
+    let shares = |count: fn(&SwingCounts) -> f64, whole: f64| seen.iter().map(|of| wilson_estimate(count(of), whole)).collect();
     // A player's share of all swings: a ratio of two means, whose variance is that of `x - r t` over `mean(t)^2`.
-    let normalised = |of: &Swings| {
-        let hits = of.leaving + of.joining;
+    let normalised = |of: &SwingCounts| {
+        let hits = of.n_swings_by_leaving + of.n_swings_by_joining;
         let value = hits / turned;
-        let squares = hits - 2.0 * value * of.alongside + value * value * turned_squared;
-        let error = Z * math::sqrt(squares.max(0.0)) / turned;
+        let squares = hits - 2.0 * value * of.n_joint_swings + value * value * turned_squared;
+        let error = Z_95 * math::sqrt(squares.max(0.0)) / turned;
         // Nobody or nobody else was ever seen to turn anything: the linear error is 0, and the true share need not be an end.
-        let ends = wilson(if hits > 0.0 { with_turns } else { 0.0 }, with_turns);
+        let ends = wilson_estimate(if hits > 0.0 { with_turns } else { 0.0 }, with_turns);
         let lowest = if hits < turned { value - error } else { ends.low };
         let highest = if hits > 0.0 { value + error } else { ends.high };
         Estimate { value, low: lowest.max(0.0), high: highest.min(1.0) }
@@ -159,12 +159,12 @@ fn banzhaf(n_players: usize, draws: u32, stream: &mut Stream, mut look: impl FnM
     Banzhaf {
         method: Method::Sampled { draws },
         counts: None,
-        absolute: shares(|of| of.leaving + of.joining, n),
+        absolute: shares(|of| of.n_swings_by_leaving + of.n_swings_by_joining, n),
         normalised: (turned > 0.0).then(|| seen.iter().map(normalised).collect()),
-        act: wilson(won, n),
+        act: wilson_estimate(won, n),
         // A winning coalition that the player turns has the player in it; a losing one has not.
-        prevent: (won > 0.0).then(|| shares(|of| of.leaving, won)),
-        initiate: (won < n).then(|| shares(|of| of.joining, n - won)),
+        prevent: (won > 0.0).then(|| shares(|of| of.n_swings_by_leaving, won)),
+        initiate: (won < n).then(|| shares(|of| of.n_swings_by_joining, n - won)),
     }
 }
 
@@ -178,16 +178,17 @@ fn shapley(n_players: usize, draws: u32, stream: &mut Stream, mut pivot: impl Fn
             hits[order[place]] += 1.0;
         }
     }
-    let index = hits.iter().map(|&hits| wilson(hits, f64::from(draws))).collect();
+    let index = hits.iter().map(|&hits| wilson_estimate(hits, f64::from(draws))).collect();
     Shapley { method: Method::Sampled { draws }, exact: None, index }
 }
 
 /// A share with Wilson's interval, which stays inside 0 to 1 and has a width where nothing or everything was hit.
-pub(super) fn wilson(hits: f64, draws: f64) -> Estimate {
+pub(super) fn wilson_estimate(hits: f64, draws: f64) -> Estimate {
     assert!(draws > 0.0, "of no draws there is no share");
     let value = hits / draws;
-    let middle = (value + Z * Z / (2.0 * draws)) / (1.0 + Z * Z / draws);
-    let half = Z / (1.0 + Z * Z / draws) * math::sqrt(value * (1.0 - value) / draws + Z * Z / (4.0 * draws * draws));
+    let middle = (value + Z_95 * Z_95 / (2.0 * draws)) / (1.0 + Z_95 * Z_95 / draws);
+    let half =
+        Z_95 / (1.0 + Z_95 * Z_95 / draws) * math::sqrt(value * (1.0 - value) / draws + Z_95 * Z_95 / (4.0 * draws * draws));
     Estimate { value, low: (middle - half).clamp(0.0, value), high: (middle + half).clamp(value, 1.0) }
 }
 

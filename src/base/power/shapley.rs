@@ -29,22 +29,22 @@ impl Shapley {
     ///
     /// O(n^2 W) for `n` players of total weight `W`, after equal weights are merged and common factors divided out.
     pub fn exact(game: &Game) -> Option<Shapley> {
-        let small = Reduction::of(game);
+        let small = Reduction::from_game(game);
         // Players left aside turn nothing in any order, and the orders of the others stay equally likely.
         let by_class = match small.classes.as_slice() {
             // Equals share alike, however many they are.
             [equals] => vec![Fraction::new(BigUint::from(1_u8), BigUint::from(equals.members)).expect("a class has members")],
-            _ => fractions(&swings(&small, true)?),
+            _ => indices_by_class(&swings(&small, true)?),
         };
-        Some(Shapley::by_player(&by_class, &small.class_of))
+        Some(Shapley::from_class_indices(&by_class, &small.player_class))
     }
 
     /// The swings must be told apart by size.
     pub(super) fn from_swings(found: &Swings) -> Shapley {
-        Shapley::by_player(&fractions(found), &found.class_of)
+        Shapley::from_class_indices(&indices_by_class(found), &found.player_class)
     }
 
-    fn by_player(by_class: &[Fraction], class_of: &[Option<usize>]) -> Shapley {
+    fn from_class_indices(by_class: &[Fraction], class_of: &[Option<usize>]) -> Shapley {
         let nothing = Fraction::whole(0_u8);
         let exact: Vec<Fraction> =
             class_of.iter().map(|class| class.map_or(&nothing, |class| &by_class[class]).clone()).collect();
@@ -53,7 +53,7 @@ impl Shapley {
     }
 }
 
-fn fractions(found: &Swings) -> Vec<Fraction> {
+fn indices_by_class(found: &Swings) -> Vec<Fraction> {
     let mut factorials = vec![BigUint::from(1_u8)];
     for k in 1..=found.n_players {
         factorials.push(&factorials[k - 1] * k);
@@ -61,7 +61,7 @@ fn fractions(found: &Swings) -> Vec<Fraction> {
     let orders = |size: usize| &factorials[size] * &factorials[found.n_players - 1 - size];
     let turned = |by_size: &[BigUint]| by_size.iter().enumerate().map(|(size, swings)| swings * orders(size)).sum();
     let index = |by_size: &[BigUint]| Fraction::new(turned(by_size), factorials[found.n_players].clone());
-    found.classes.iter().map(|by_size| index(by_size).expect("a factorial is not zero")).collect()
+    found.class_swings.iter().map(|by_size| index(by_size).expect("a factorial is not zero")).collect()
 }
 
 #[cfg(test)]

@@ -26,10 +26,10 @@ pub struct Seat {
 }
 
 /// Why a stage that its rule calls a game is none.
-const NO_SEATS: &str = "the body has no seats";
-const NOTHING_PASSES: &str = "not even all seats together carry anything";
-const EVERYTHING_PASSES: &str = "not even all seats together stop anything";
-const UNLIKE: &str = "a panel is drawn from seats that are not alike, and each panel is another game";
+const NO_SEATS_REASON: &str = "the body has no seats";
+const NOTHING_PASSES_REASON: &str = "not even all seats together carry anything";
+const ALL_PASSES_REASON: &str = "not even all seats together stop anything";
+const UNEQUAL_PANEL_REASON: &str = "a panel is drawn from seats that are not alike, and each panel is another game";
 
 /// The game of a mechanism over the seats that are held in its body, in their order. The executive's dictator is the first seat.
 ///
@@ -39,7 +39,7 @@ const UNLIKE: &str = "a panel is drawn from seats that are not alike, and each p
 /// Why there is no such game, in words.
 pub fn at_rest(mechanism: &Mechanism, seats: &[Seat], panel: Option<u32>) -> Result<Body, &'static str> {
     if seats.is_empty() && mechanism.asks() != Asks::Nothing {
-        return Err(NO_SEATS);
+        return Err(NO_SEATS_REASON);
     }
     let panel = panel.map(|panel| panel as usize).filter(|panel| *panel < seats.len());
     let players = &seats[..panel.unwrap_or(seats.len())];
@@ -49,29 +49,29 @@ pub fn at_rest(mechanism: &Mechanism, seats: &[Seat], panel: Option<u32>) -> Res
     };
     let play = mechanism.play()?;
     let found = match &play {
-        Play::Seats if mechanism.is_alone() => dictator(players),
-        Play::Seats => seats_win(&**mechanism, acts, players),
-        Play::Groups(tiers) => groups(tiers, players),
-        Play::Committees { count, seats } => committees(*count, *seats, players),
+        Play::Seats if mechanism.is_alone() => dictator_game(players),
+        Play::Seats => threshold_game(&**mechanism, acts, players),
+        Play::Groups(tiers) => group_tier_game(tiers, players),
+        Play::Committees { count, seats } => committee_game(*count, *seats, players),
     };
     let counts_groups = mechanism.counts_groups() || matches!(play, Play::Groups(_));
     if panel.is_some() && (counts_groups || seats.iter().any(|seat| seat.weight != seats[0].weight)) {
-        return Err(UNLIKE);
+        return Err(UNEQUAL_PANEL_REASON);
     }
     found.map(|form| Body { form, acts, drawn_from: panel.map(|_| seats.len()) }).map_err(|error| match (error, acts) {
-        (GameError::NobodyWins { .. }, Acts::Carry) | (GameError::NobodyNeeded, Acts::Stop) => NOTHING_PASSES,
-        (GameError::NobodyWins { .. }, Acts::Stop) | (GameError::NobodyNeeded, Acts::Carry) => EVERYTHING_PASSES,
+        (GameError::NobodyWins { .. }, Acts::Carry) | (GameError::NobodyNeeded, Acts::Stop) => NOTHING_PASSES_REASON,
+        (GameError::NobodyWins { .. }, Acts::Stop) | (GameError::NobodyNeeded, Acts::Carry) => ALL_PASSES_REASON,
         (GameError::Perverse, _) => PERVERSE,
     })
 }
 
 /// Whether a question passes with these in favour, while all others vote against it or object.
 pub fn passes(rule: &dyn Rule, electorate: Side, in_favour: Side) -> bool {
-    final_word(rule, electorate, in_favour, electorate - in_favour) == Verdict::Pass
+    final_verdict(rule, electorate, in_favour, electorate - in_favour) == Verdict::Pass
 }
 
 /// Returns the verdict when the time is over. Where a vote has vetoes, every ballot against is one.
-fn final_word(rule: &dyn Rule, electorate: Side, yes: Side, against: Side) -> Verdict {
+fn final_verdict(rule: &dyn Rule, electorate: Side, yes: Side, against: Side) -> Verdict {
     let nobody = Side::default();
     let (no, objections) =
         if matches!(rule.asks(), Asks::Objection | Asks::Consent) { (nobody, against) } else { (against, against) };
@@ -83,13 +83,13 @@ fn final_word(rule: &dyn Rule, electorate: Side, yes: Side, against: Side) -> Ve
     })
 }
 
-fn dictator(seats: &[Seat]) -> Result<Form, GameError> {
+fn dictator_game(seats: &[Seat]) -> Result<Form, GameError> {
     let weights: Vec<u64> = (0..seats.len()).map(|seat| u64::from(seat == 0)).collect();
     Game::weighted(&weights, 1).map(Form::Weights)
 }
 
 /// The game of a rule that asks only how many seats act and what they weigh, and is never worse off with more of either.
-fn seats_win(rule: &dyn Rule, acts: Acts, seats: &[Seat]) -> Result<Form, GameError> {
+fn threshold_game(rule: &dyn Rule, acts: Acts, seats: &[Seat]) -> Result<Form, GameError> {
     let weights: Vec<u64> = seats.iter().map(|seat| seat.weight.0).collect();
     let mut electorate = Side::default();
     seats.iter().for_each(|seat| electorate.add(seat.weight));
@@ -98,7 +98,7 @@ fn seats_win(rule: &dyn Rule, acts: Acts, seats: &[Seat]) -> Result<Form, GameEr
         let acting = Side { seats: heads, weight: Weight(weight) };
         match acts {
             Acts::Carry => passes(rule, electorate, acting),
-            Acts::Stop => final_word(rule, electorate, electorate - acting, acting) == Verdict::Block,
+            Acts::Stop => final_verdict(rule, electorate, electorate - acting, acting) == Verdict::Block,
         }
     };
     let mut quotas: Vec<u128> = Vec::with_capacity(weights.len() + 1);
@@ -113,14 +113,14 @@ fn seats_win(rule: &dyn Rule, acts: Acts, seats: &[Seat]) -> Result<Form, GameEr
     Game::by_heads(&weights, &quotas).map(Form::Weights)
 }
 
-fn committees(count: u32, quota: u32, seats: &[Seat]) -> Result<Form, GameError> {
+fn committee_game(count: u32, quota: u32, seats: &[Seat]) -> Result<Form, GameError> {
     let n_groups = seats.iter().map(|seat| seat.group + 1).max().unwrap_or(0);
     let tier = Tier { count: count as usize, quotas: vec![Some(quota.into()); n_groups] };
     let players: Vec<(usize, u64)> = seats.iter().map(|seat| (seat.group, 1)).collect();
     Tiered::new(&players, &[tier]).map(Form::Groups)
 }
 
-fn groups(tiers: &[GroupTier], seats: &[Seat]) -> Result<Form, GameError> {
+fn group_tier_game(tiers: &[GroupTier], seats: &[Seat]) -> Result<Form, GameError> {
     let n_groups = seats.iter().map(|seat| seat.group + 1).max().unwrap_or(0);
     let mut totals = vec![0; n_groups];
     seats.iter().for_each(|seat| totals[seat.group] += seat.weight.0);
@@ -202,14 +202,14 @@ mod tests {
         let against = Quorum::Against(ratio(1, 5));
         for (mechanism, votes, why) in [
             (Mechanism::Timelock(Timelock::of(Ticks(3))), &[1][..], "time alone decides"),
-            (Mechanism::Executive(Executive::default()), &[], NO_SEATS),
-            (a_vote(Quorum::None, half), &[0, 0], NOTHING_PASSES),
-            (a_vote(Quorum::ParticipationWeight(Weight(9 * Weight::ONE.0)), half), &[4, 4], NOTHING_PASSES),
-            (a_vote(Quorum::None, Majority::AtLeast(ratio(0, 1))), &[1, 1], EVERYTHING_PASSES),
+            (Mechanism::Executive(Executive::default()), &[], NO_SEATS_REASON),
+            (a_vote(Quorum::None, half), &[0, 0], NOTHING_PASSES_REASON),
+            (a_vote(Quorum::ParticipationWeight(Weight(9 * Weight::ONE.0)), half), &[4, 4], NOTHING_PASSES_REASON),
+            (a_vote(Quorum::None, Majority::AtLeast(ratio(0, 1))), &[1, 1], ALL_PASSES_REASON),
             (a_vote(against, half), &[1, 1, 1], PERVERSE),
-            (a_review(Objections::Seats(3)), &[1, 1], EVERYTHING_PASSES),
-            (a_review(Objections::Groups(vec![GroupTier { count: 2, each: ratio(1, 2) }])), &[1, 1], EVERYTHING_PASSES),
-            (Mechanism::Council(Council::of(3)), &[1, 1], NOTHING_PASSES),
+            (a_review(Objections::Seats(3)), &[1, 1], ALL_PASSES_REASON),
+            (a_review(Objections::Groups(vec![GroupTier { count: 2, each: ratio(1, 2) }])), &[1, 1], ALL_PASSES_REASON),
+            (Mechanism::Council(Council::of(3)), &[1, 1], NOTHING_PASSES_REASON),
         ] {
             assert_eq!(at_rest(&mechanism, &seats(votes), None).err(), Some(why), "{mechanism:?}");
         }
@@ -220,7 +220,7 @@ mod tests {
         // Everybody takes part, so that only a bar above all of them is ever missed.
         let root = |factor| a_vote(Quorum::SquareRoot(Factor(ratio(factor, 1))), Majority::Half);
         assert_eq!(quotas(&root(2), &[3, 1, 1, 1]), Ok((Acts::Carry, vec![4; 5])));
-        assert_eq!(quotas(&root(3), &[3, 1, 1, 1]), Err(NOTHING_PASSES));
+        assert_eq!(quotas(&root(3), &[3, 1, 1, 1]), Err(NOTHING_PASSES_REASON));
     }
 
     #[test]
@@ -234,7 +234,7 @@ mod tests {
         assert_eq!((game.nakamoto_pass(), game.nakamoto_block()), (4, Some(4)));
         assert!(game.wins(|seat| [0, 1, 3, 5].contains(&seat)) && !game.wins(|seat| [0, 1, 2, 3, 6].contains(&seat)));
         let never = Mechanism::Council(Council { committees: Some(4), ..Council::of(2) });
-        assert_eq!(at_rest(&never, &seats, None).err(), Some(NOTHING_PASSES));
+        assert_eq!(at_rest(&never, &seats, None).err(), Some(NOTHING_PASSES_REASON));
     }
 
     #[test]
@@ -255,7 +255,7 @@ mod tests {
         assert_eq!((power.dummies, power.blockers), (Some(vec![]), vec![]));
         // All sit on a panel as large as the body; unequal members make another game each time.
         assert_eq!(at_rest(&vote, &seats(&[1; 3]), Some(3)), at_rest(&vote, &seats(&[1; 3]), None));
-        assert_eq!(at_rest(&vote, &seats(&[2, 1, 1]), Some(2)), Err(UNLIKE));
+        assert_eq!(at_rest(&vote, &seats(&[2, 1, 1]), Some(2)), Err(UNEQUAL_PANEL_REASON));
     }
 
     proptest! {
@@ -285,7 +285,7 @@ mod tests {
                     }
                 }
                 other => {
-                    prop_assert_eq!(other, Err(EVERYTHING_PASSES));
+                    prop_assert_eq!(other, Err(ALL_PASSES_REASON));
                     prop_assert!(!blocks(u32::MAX));
                 }
             }

@@ -23,7 +23,7 @@ pub struct Tier {
 /// A coalition wins when it meets any one tier.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Tiered {
-    group_of: Vec<usize>,
+    group_by_player: Vec<usize>,
     weights: Vec<u64>,
     n_groups: usize,
     tiers: Vec<Tier>,
@@ -46,8 +46,8 @@ impl Tiered {
     pub fn new(players: &[(usize, u64)], tiers: &[Tier]) -> Result<Tiered, GameError> {
         let n_groups = players.iter().map(|(group, _)| group + 1).max().unwrap_or(0);
         assert!(tiers.iter().all(|tier| tier.quotas.len() >= n_groups), "every player's group has a quota");
-        let (group_of, weights) = players.iter().copied().unzip();
-        let game = Tiered { group_of, weights, n_groups, tiers: tiers.to_vec() };
+        let (group_by_player, weights) = players.iter().copied().unzip();
+        let game = Tiered { group_by_player, weights, n_groups, tiers: tiers.to_vec() };
         if game.wins(|_| false) {
             return Err(GameError::NobodyNeeded);
         }
@@ -68,14 +68,14 @@ impl Tiered {
     pub fn wins(&self, is_in: impl Fn(usize) -> bool) -> bool {
         let mut held = vec![0; self.n_groups];
         for (player, weight) in self.weights.iter().enumerate().filter(|(player, _)| is_in(*player)) {
-            held[self.group_of[player]] += weight;
+            held[self.group_by_player[player]] += weight;
         }
-        self.wins_with(&held)
+        self.wins_with_group_weights(&held)
     }
 
     /// Group and weight of each player.
     pub fn players(&self) -> impl Iterator<Item = (usize, u64)> + '_ {
-        self.group_of.iter().copied().zip(self.weights.iter().copied())
+        self.group_by_player.iter().copied().zip(self.weights.iter().copied())
     }
 
     /// Banzhaf's and Coleman's indices and that of Shapley and Shubik, by player: exact with up to 20 players, and with any number where
@@ -83,7 +83,7 @@ impl Tiered {
     pub fn indices(&self, stream: &mut Stream) -> (Banzhaf, Shapley) {
         let counted = self.listed().map(|listed| listed.swings().indices()).or_else(|| self.counted());
         counted.unwrap_or_else(|| {
-            let (n, draws) = (self.n_players(), sampling::draws(self.n_players() * self.n_players()));
+            let (n, draws) = (self.n_players(), sampling::default_draw_count(self.n_players() * self.n_players()));
             let wins = |coalition: &[bool]| self.wins(|player| coalition[player]);
             (sampled_banzhaf(n, draws, stream, wins), sampled_shapley(n, draws, stream, wins))
         })
@@ -101,9 +101,9 @@ impl Tiered {
         let wins = |heads: &[usize]| {
             let mut held = vec![0; self.n_groups];
             heads.iter().zip(&kinds).for_each(|(&heads, &(group, weight))| held[group] += heads as u64 * weight);
-            self.wins_with(&held)
+            self.wins_with_group_weights(&held)
         };
-        class_counting::are_few(&members).then(|| class_counting::swings(&members, kind_of, wins).indices())
+        class_counting::is_cheap_to_count(&members).then(|| class_counting::swings(&members, kind_of, wins).indices())
     }
 
     /// Every coalition written out; `None` with more than 20 players.
@@ -123,7 +123,7 @@ impl Tiered {
 
     /// Fewest players that win together: of some tier, the groups that need fewest, each by its heaviest.
     pub fn nakamoto_pass(&self) -> usize {
-        let groups = self.heaviest_first();
+        let groups = self.sorted_group_weights();
         let fewest_in = |tier: &Tier| {
             let reach = |(members, quota): (&Vec<u64>, &Option<u64>)| {
                 let quota = u128::from((*quota)?);
@@ -141,7 +141,7 @@ impl Tiered {
     pub fn nakamoto_block(&self) -> Option<usize> {
         // By the number of groups that still reach their quota, tier by tier: the fewest players held back for that.
         let mut found = BTreeMap::from([(vec![0; self.tiers.len()], 0)]);
-        for (group, members) in self.heaviest_first().iter().enumerate() {
+        for (group, members) in self.sorted_group_weights().iter().enumerate() {
             let reaches = |rest: u64| -> Vec<usize> {
                 let quotas = self.tiers.iter().map(|tier| tier.quotas[group]);
                 quotas.map(|quota| usize::from(quota.is_some_and(|quota| rest >= quota))).collect()
@@ -170,7 +170,7 @@ impl Tiered {
         found.into_values().min()
     }
 
-    fn wins_with(&self, held: &[u64]) -> bool {
+    fn wins_with_group_weights(&self, held: &[u64]) -> bool {
         let meets = |tier: &Tier| {
             let groups = tier.quotas.iter().zip(held);
             groups.filter(|(quota, held)| quota.is_some_and(|quota| **held >= quota)).count() >= tier.count
@@ -179,7 +179,7 @@ impl Tiered {
     }
 
     /// Weights by group.
-    fn heaviest_first(&self) -> Vec<Vec<u64>> {
+    fn sorted_group_weights(&self) -> Vec<Vec<u64>> {
         let mut groups = vec![Vec::new(); self.n_groups];
         self.players().for_each(|(group, weight)| groups[group].push(weight));
         groups.into_iter().map(largest_first).collect()

@@ -7,20 +7,20 @@ use num_bigint::BigUint;
 
 /// A count, lowest limb first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Wide<const LIMBS: usize>([u64; LIMBS]);
+pub(super) struct WideCounter<const LIMBS: usize>([u64; LIMBS]);
 
-impl<const LIMBS: usize> Wide<LIMBS> {
+impl<const LIMBS: usize> WideCounter<LIMBS> {
     /// None.
-    pub(super) const ZERO: Wide<LIMBS> = Wide([0; LIMBS]);
+    pub(super) const ZERO: WideCounter<LIMBS> = WideCounter([0; LIMBS]);
 
     /// One.
-    pub(super) fn one() -> Wide<LIMBS> {
-        Wide(std::array::from_fn(|limb| u64::from(limb == 0)))
+    pub(super) fn one() -> WideCounter<LIMBS> {
+        WideCounter(std::array::from_fn(|limb| u64::from(limb == 0)))
     }
 
     /// Adds modulo the width.
     #[inline]
-    pub(super) fn add(&mut self, other: Wide<LIMBS>) {
+    pub(super) fn add(&mut self, other: WideCounter<LIMBS>) {
         let mut carry = false;
         for (mine, theirs) in self.0.iter_mut().zip(other.0) {
             let (sum, over) = mine.overflowing_add(theirs);
@@ -31,7 +31,7 @@ impl<const LIMBS: usize> Wide<LIMBS> {
 
     /// Subtracts modulo the width.
     #[inline]
-    pub(super) fn subtract(&mut self, other: Wide<LIMBS>) {
+    pub(super) fn subtract(&mut self, other: WideCounter<LIMBS>) {
         let mut borrow = false;
         for (mine, theirs) in self.0.iter_mut().zip(other.0) {
             let (rest, under) = mine.overflowing_sub(theirs);
@@ -41,7 +41,7 @@ impl<const LIMBS: usize> Wide<LIMBS> {
     }
 
     /// The same number with no bound.
-    pub(super) fn big(self) -> BigUint {
+    pub(super) fn to_biguint(self) -> BigUint {
         self.0.iter().rev().fold(BigUint::ZERO, |sum, &limb| (sum << 64_u32) + limb)
     }
 }
@@ -52,19 +52,19 @@ mod tests {
 
     #[test]
     fn what_is_added_can_be_taken_away_across_limbs() {
-        let mut count = Wide::<2>([u64::MAX, 6]);
-        count.add(Wide([3, 1]));
-        assert_eq!(count, Wide([2, 8]));
-        count.subtract(Wide([3, 1]));
-        assert_eq!(count, Wide([u64::MAX, 6]));
-        let mut none = Wide::<2>::ZERO;
-        none.subtract(Wide::one());
-        none.add(Wide::one());
-        assert_eq!(none, Wide::ZERO);
+        let mut count = WideCounter::<2>([u64::MAX, 6]);
+        count.add(WideCounter([3, 1]));
+        assert_eq!(count, WideCounter([2, 8]));
+        count.subtract(WideCounter([3, 1]));
+        assert_eq!(count, WideCounter([u64::MAX, 6]));
+        let mut none = WideCounter::<2>::ZERO;
+        none.subtract(WideCounter::one());
+        none.add(WideCounter::one());
+        assert_eq!(none, WideCounter::ZERO);
     }
 
     #[test]
     fn the_unbounded_number_is_the_same() {
-        assert_eq!(Wide::<2>([5, 1]).big(), BigUint::from((1_u128 << 64) + 5));
+        assert_eq!(WideCounter::<2>([5, 1]).to_biguint(), BigUint::from((1_u128 << 64) + 5));
     }
 }

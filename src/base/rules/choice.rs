@@ -7,7 +7,7 @@
 
 use super::quorum::QuorumBase;
 use super::quorum_check::{QuorumCheck, share_below};
-use super::resolve::one;
+use super::resolve::default_one;
 use super::tally::run_off::run_off;
 use super::tally::snapshot::{add_up, last_round};
 use super::weight::{Basis, Curve};
@@ -34,7 +34,7 @@ pub struct Choice<T = Ticks> {
     #[serde(default)]
     pub ballot: Form,
     /// Maximum number of proposals that pass per round, from 1. Default: 1.
-    #[serde(default = "one")]
+    #[serde(default = "default_one")]
     pub winners: u32,
     /// Whether the ballot includes "none of these": a proposal with fewer votes than that option does not pass. With `ranked` it
     /// is never eliminated, so no proposal passes that a majority ranks below it. Default: false.
@@ -150,17 +150,17 @@ pub struct Slate {
     /// By proposal, the oldest first: whether it passes.
     pub passes: Vec<bool>,
     /// Everybody entitled.
-    electorate: Weight,
+    electorate_weight: Weight,
     /// A row for each ballot: a number for each proposal, and one for none of them.
-    numbers: Vec<u32>,
-    powers: Vec<u64>,
+    marks: Vec<u32>,
+    weights: Vec<u64>,
     /// Votes by proposal, then for none of them.
     votes: Vec<u128>,
     /// A row for each ballot: proposals in its order, numbered from 1, then zeros.
-    orders: Vec<usize>,
-    dropped: Vec<bool>,
-    standing: Vec<usize>,
-    counting: Counting,
+    rankings: Vec<usize>,
+    eliminated: Vec<bool>,
+    still_standing: Vec<usize>,
+    split_ballot_counter: Counting,
 }
 
 impl Slate {
@@ -168,23 +168,23 @@ impl Slate {
     pub fn clear(&mut self, n: usize, electorate: Weight) {
         self.passes.clear();
         self.passes.resize(n, false);
-        self.electorate = electorate;
-        self.numbers.clear();
-        self.powers.clear();
+        self.electorate_weight = electorate;
+        self.marks.clear();
+        self.weights.clear();
     }
 
     /// Adds a ballot: a mark for each proposal. One that names nothing is one for none of them.
     pub fn add_ballot(&mut self, marks: impl Iterator<Item = Mark>, power: Weight) {
-        let before = self.numbers.len();
-        self.numbers.extend(marks.map(|mark| u32::from(mark.number())));
-        debug_assert_eq!(self.numbers.len() - before, self.passes.len(), "a mark for each proposal");
-        let is_empty = self.numbers[before..].iter().all(|number| *number == 0);
-        self.numbers.push(u32::from(is_empty));
-        self.powers.push(power.0);
+        let before = self.marks.len();
+        self.marks.extend(marks.map(|mark| u32::from(mark.number())));
+        debug_assert_eq!(self.marks.len() - before, self.passes.len(), "a mark for each proposal");
+        let is_empty = self.marks[before..].iter().all(|number| *number == 0);
+        self.marks.push(u32::from(is_empty));
+        self.weights.push(power.0);
     }
 
     /// The first in votes of those that have not passed; of equals the oldest, and none of them last.
-    fn first(&self) -> Option<usize> {
+    fn leading_proposal(&self) -> Option<usize> {
         let passed = |at: usize| self.passes.get(at).is_some_and(|passes| *passes);
         let left = (0..self.votes.len()).filter(|at| !passed(*at) && self.votes[*at] > 0);
         left.max_by_key(|at| (self.votes[*at], std::cmp::Reverse(*at)))
@@ -212,13 +212,13 @@ impl Choice {
     /// The first in votes passes, then the first of the others, until there are `winners` or "none of these" comes first. By
     /// ranking, what has passed is taken off all ballots and they are counted again.
     pub fn choose(&self, slate: &mut Slate) {
-        let part: u64 = slate.powers.iter().sum();
-        if self.quorum.is_some_and(|quorum| !quorum.is_reached_by(part, slate.electorate.0)) {
+        let part: u64 = slate.weights.iter().sum();
+        if self.quorum.is_some_and(|quorum| !quorum.is_reached_by(part, slate.electorate_weight.0)) {
             return;
         }
         for _ in 0..self.winners {
-            self.count(slate);
-            match slate.first() {
+            self.count_votes(slate);
+            match slate.leading_proposal() {
                 Some(first) if first < slate.passes.len() => slate.passes[first] = true,
                 Some(_) | None => return,
             }
@@ -226,14 +226,14 @@ impl Choice {
     }
 
     /// Votes by proposal, and for none of them where that stands on the ballot.
-    fn count(&self, slate: &mut Slate) {
+    fn count_votes(&self, slate: &mut Slate) {
         let n = slate.passes.len() + 1;
-        let Slate { numbers, powers, votes, counting, .. } = slate;
+        let Slate { marks, weights, votes, split_ballot_counter, .. } = slate;
         votes.clear();
         votes.resize(n, 0);
-        let ballots = numbers.chunks_exact(n).zip(powers.iter().copied());
+        let ballots = marks.chunks_exact(n).zip(weights.iter().copied());
         match self.ballot {
-            Form::Single | Form::Approval | Form::Ranked | Form::RankedSnapshot => self.count_names(slate),
+            Form::Single | Form::Approval | Form::Ranked | Form::RankedSnapshot => self.count_ranked_ballots(slate),
             Form::Score => {
                 for (points, power) in ballots {
                     // "None of these" has all points or none.
@@ -243,41 +243,41 @@ impl Choice {
                     }
                 }
             }
-            Form::Weighted => votes.copy_from_slice(counting.count(n, numbers, powers, false)),
-            Form::Quadratic => votes.copy_from_slice(counting.count(n, numbers, powers, true)),
+            Form::Weighted => votes.copy_from_slice(split_ballot_counter.count(n, marks, weights, false)),
+            Form::Quadratic => votes.copy_from_slice(split_ballot_counter.count(n, marks, weights, true)),
         }
         if !self.or_none {
             slate.votes[n - 1] = 0;
         }
     }
 
-    fn count_names(&self, slate: &mut Slate) {
-        let Slate { passes, numbers, powers, votes, orders, dropped, standing, .. } = slate;
+    fn count_ranked_ballots(&self, slate: &mut Slate) {
+        let Slate { passes, marks, weights, votes, rankings, eliminated, still_standing, .. } = slate;
         let n = passes.len() + 1;
         let is_ranked = self.asks() == Asks::Choice(Says::Order);
-        orders.clear();
-        for row in numbers.chunks_exact(n) {
-            let start = orders.len();
-            orders.extend((1..).zip(row).filter(|(_, number)| **number > 0).map(|(choice, _)| choice));
-            orders[start..].sort_unstable_by_key(|choice: &usize| row[choice - 1]);
+        rankings.clear();
+        for row in marks.chunks_exact(n) {
+            let start = rankings.len();
+            rankings.extend((1..).zip(row).filter(|(_, number)| **number > 0).map(|(choice, _)| choice));
+            rankings[start..].sort_unstable_by_key(|choice: &usize| row[choice - 1]);
             if is_ranked && self.or_none && row[n - 1] == 0 {
-                orders.push(n);
+                rankings.push(n);
             }
-            orders.resize(start + n, 0);
+            rankings.resize(start + n, 0);
         }
         let named = |row: &'_ [usize]| row.iter().take_while(|choice| **choice > 0).count();
         let ballots =
-            orders.chunks_exact(n).zip(powers.iter().copied()).map(|(row, power)| (&row[..named(row)], u128::from(power)));
-        dropped.clear();
-        dropped.extend_from_slice(passes);
-        dropped.push(!self.or_none);
+            rankings.chunks_exact(n).zip(weights.iter().copied()).map(|(row, power)| (&row[..named(row)], u128::from(power)));
+        eliminated.clear();
+        eliminated.extend_from_slice(passes);
+        eliminated.push(!self.or_none);
         match self.ballot {
             Form::Ranked => {
-                standing.clear();
-                standing.extend((0..passes.len()).filter(|at| !passes[*at]));
-                run_off(ballots, standing, dropped, votes);
+                still_standing.clear();
+                still_standing.extend((0..passes.len()).filter(|at| !passes[*at]));
+                run_off(ballots, still_standing, eliminated, votes);
             }
-            Form::RankedSnapshot => last_round(ballots, dropped, votes),
+            Form::RankedSnapshot => last_round(ballots, eliminated, votes),
             Form::Single | Form::Approval | Form::Score | Form::Weighted | Form::Quadratic => add_up(ballots, votes),
         }
     }
@@ -286,7 +286,7 @@ impl Choice {
 impl Rule for Choice {
     /// Nothing before the round ends.
     fn verdict(&self, facts: &Facts) -> Verdict {
-        round::told(facts.setting.chosen)
+        round::round_verdict(facts.setting.chosen)
     }
 
     fn asks(&self) -> Asks {
@@ -322,7 +322,7 @@ impl Rule for Choice {
     }
 
     fn ends(&self, opened: Tick) -> Tick {
-        round::end_of(self.every, opened)
+        round::round_end(self.every, opened)
     }
 
     fn announced(&self, opening: &Opening) -> String {
@@ -346,7 +346,7 @@ impl Rule for Choice {
         };
         Prose::of(format!("{what} goes to {who}{meeting}"))
             .and(format!("every {} they choose among all proposals that wait", time(self.every)))
-            .then(self.ballot.provisions())
+            .then(self.ballot.describe_rules())
             .and(format!("{most}, and the others lapse"))
             .and("a tie for a winning place goes to the older proposal, and none passes without a vote")
             .and_if(self.or_none, "\"None of these\" is on the ballot, and nothing passes that comes behind it")
@@ -354,7 +354,7 @@ impl Rule for Choice {
     }
 
     fn tempo(&self, _at_meeting: bool) -> Tempo {
-        round::tempo(self.every)
+        round::round_timing(self.every)
     }
 
     fn outcomes(&self) -> [&'static str; 3] {
@@ -370,12 +370,12 @@ impl Rule for Choice {
     }
 
     fn play(&self) -> Result<Play, &'static str> {
-        Err(round::TOGETHER)
+        Err(round::NO_GAME_REASON)
     }
 }
 
 impl Form {
-    fn provisions(self) -> Prose {
+    fn describe_rules(self) -> Prose {
         let ranked = Prose::of("each ballot ranks them, and counts for its first choice")
             .and("until one has more than half, the last drops out and its ballots go to their next choice");
         let spread = Prose::of("each ballot spreads its votes over them");

@@ -64,7 +64,7 @@ pub struct Waypoint<T = Ticks> {
 
 impl Decline {
     /// Returns the threshold `elapsed` after the opening, rounded up, on the way to `last`. It is strict if `last` is.
-    fn at(&self, elapsed: Ticks, last: Ratio, period: Ticks) -> Ratio {
+    fn threshold_at(&self, elapsed: Ticks, last: Ratio, period: Ticks) -> Ratio {
         let (now, end) = (u128::from(elapsed.0), u128::from(self.over.unwrap_or(period).0));
         if now >= end {
             return last;
@@ -81,7 +81,7 @@ impl Decline {
         last.strictly_above().and(share.strict()).unwrap_or(share)
     }
 
-    fn provision(&self, what: &str, period: Ticks, time: &dyn Fn(Ticks) -> String) -> String {
+    fn describe(&self, what: &str, period: Ticks, time: &dyn Fn(Ticks) -> String) -> String {
         let (from, over) = (exact_part(self.from), time(self.over.unwrap_or(period)));
         let way = self.through.map_or_else(
             || "evenly".to_owned(),
@@ -92,7 +92,7 @@ impl Decline {
 }
 
 impl Decline<Length> {
-    fn resolved(self, key: &str, last: Ratio, period: Length, draft: &mut dyn Draft) -> Decline {
+    fn resolve_to_ticks(self, key: &str, last: Ratio, period: Length, draft: &mut dyn Draft) -> Decline {
         let Decline { from, over, through } = self;
         let (key, end) = (|part: &str| format!("falling.{key}.{part}"), over.unwrap_or(period));
         if from.value() <= last.value() {
@@ -115,7 +115,7 @@ impl Decline<Length> {
 }
 
 /// Checks the `confirm` and `falling` of a vote, and returns them in ticks.
-pub(super) fn resolve(vote: &Vote<Length>, draft: &mut dyn Draft) -> (Option<Ticks>, Option<Falling>) {
+pub(super) fn resolve_confirmation(vote: &Vote<Length>, draft: &mut dyn Draft) -> (Option<Ticks>, Option<Falling>) {
     let (Some(confirm), Some(period)) = (vote.confirm, vote.period) else {
         if vote.confirm.is_some() {
             draft.refuse("confirm", "only a vote with a `period` can be confirmed", "add a `period`, or remove `confirm`");
@@ -133,8 +133,8 @@ pub(super) fn resolve(vote: &Vote<Length>, draft: &mut dyn Draft) -> (Option<Tic
             let hint = "set its final level, for example `quorum = { for_and_abstain = \"0%\" }`";
             draft.refuse("falling.quorum", "only a quorum that is a share can fall", hint);
         }
-        let majority = majority.map(|curve| curve.resolved("majority", vote.majority.share(), period, draft));
-        let quorum = quorum.zip(vote.quorum.share()).map(|(curve, last)| curve.resolved("quorum", last, period, draft));
+        let majority = majority.map(|curve| curve.resolve_to_ticks("majority", vote.majority.share(), period, draft));
+        let quorum = quorum.zip(vote.quorum.share()).map(|(curve, last)| curve.resolve_to_ticks("quorum", last, period, draft));
         Falling { majority, quorum }
     });
     (Some(draft.ticks("confirm", confirm)), falling)
@@ -157,10 +157,10 @@ impl<'v> Confirmation<'v> {
     fn result_at(self, elapsed: Ticks, facts: &Facts) -> Verdict {
         let Vote { quorum, majority, falling, .. } = *self.vote;
         let curves = falling.unwrap_or(Falling { majority: None, quorum: None });
-        let lowered_quorum = |(curve, last): (Decline, Ratio)| quorum.with_share(curve.at(elapsed, last, self.period));
-        let lowered_majority = |curve: Decline| majority.with_share(curve.at(elapsed, majority.share(), self.period));
+        let lowered_quorum = |(curve, last): (Decline, Ratio)| quorum.with_share(curve.threshold_at(elapsed, last, self.period));
+        let lowered_majority = |curve: Decline| majority.with_share(curve.threshold_at(elapsed, majority.share(), self.period));
         let quorum = curves.quorum.zip(quorum.share()).map_or(quorum, lowered_quorum);
-        self.vote.result_under(quorum, curves.majority.map_or(majority, lowered_majority), facts)
+        self.vote.verdict_with_thresholds(quorum, curves.majority.map_or(majority, lowered_majority), facts)
     }
 
     /// Notes in `since` when the confirmation began or, if no ballot changes, will begin. Ballots count from the next morning.
@@ -192,7 +192,7 @@ impl<'v> Confirmation<'v> {
         let curves =
             self.vote.falling.into_iter().flat_map(|falling| [("majority", falling.majority), ("quorum", falling.quorum)]);
         Prose::default()
-            .and_any(curves.filter_map(|(what, curve)| Some(curve?.provision(what, self.period, time))))
+            .and_any(curves.filter_map(|(what, curve)| Some(curve?.describe(what, self.period, time))))
             .and(match self.length {
                 Ticks(0) => "it passes as soon as it meets these conditions".to_owned(),
                 length => format!("it passes once it has met these conditions for {} without a break", time(length)),
@@ -220,11 +220,11 @@ mod tests {
         let root_approval = Decline { through: Some(Waypoint { after: Ticks(4), share: ratio(4, 5) }), ..line(ratio(1, 1)) };
         // Its equation is 0.2222 / (x + 0.3333) + 0.3333, with x the share of the period.
         for (day, share) in [(0, ratio(1, 1)), (4, ratio(4, 5)), (14, ratio(3, 5)), (28, Ratio::HALF), (40, Ratio::HALF)] {
-            assert_eq!(root_approval.at(Ticks(day), Ratio::HALF, period), share, "day {day}");
+            assert_eq!(root_approval.threshold_at(Ticks(day), Ratio::HALF, period), share, "day {day}");
         }
         let short = Decline { over: Some(Ticks(10)), ..line(Ratio::HALF) };
         for (day, share) in [(0, Ratio::HALF), (4, ratio(3, 10)), (10, ratio(0, 1)), (11, ratio(0, 1))] {
-            assert_eq!(short.at(Ticks(day), ratio(0, 1), period), share, "day {day}");
+            assert_eq!(short.threshold_at(Ticks(day), ratio(0, 1), period), share, "day {day}");
         }
     }
 

@@ -2,8 +2,8 @@
 
 use super::drafting_errors::Defect;
 use super::objection::Test;
-use super::optimistic::{Ground, nobody};
-use super::resolve::one;
+use super::optimistic::{Ground, default_judge};
+use super::resolve::default_one;
 use super::{Article, Asks, Draft, Electors, Facts, Opening, Resolve, Rule, Verdict};
 use crate::text::{Prose, count, counted};
 use schemars::JsonSchema;
@@ -16,7 +16,7 @@ pub struct Consent {
     /// Who consents: a body, or `own_cell`.
     pub body: String,
     /// Number of objections that block a proposal, from 1. Default: 1.
-    #[serde(default = "one")]
+    #[serde(default = "default_one")]
     pub blocked_by: u32,
     /// Number of members who need not respond, from 1, provided that more than this number have. Absent: all must respond,
     /// except at meetings.
@@ -30,7 +30,7 @@ pub struct Consent {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub tests: Vec<Test>,
     /// Who judges whether an objection has valid grounds: `nobody`, `other_members` or a body. Default: `nobody`.
-    #[serde(default = "nobody", skip_serializing_if = "is_nobody")]
+    #[serde(default = "default_judge", skip_serializing_if = "is_nobody")]
     pub judged_by: String,
 }
 
@@ -70,7 +70,7 @@ impl Consent {
 
     /// Consent that so many objections block, on any grounds, judged by nobody.
     pub fn blocked_by(objections: u32) -> Consent {
-        let (body, judged_by) = (String::new(), nobody());
+        let (body, judged_by) = (String::new(), default_judge());
         Consent { body, blocked_by: objections, missing: None, grounds: None, tests: Vec::new(), judged_by }
     }
 }
@@ -112,7 +112,7 @@ impl Rule for Consent {
     }
 
     fn check(&self, electors: &Electors) -> Vec<Defect> {
-        Vec::from_iter(Defect::of_objections("blocked_by", self.blocked_by, "objections", electors.seats))
+        Vec::from_iter(Defect::too_many_objections("blocked_by", self.blocked_by, "objections", electors.seats))
     }
 
     fn blocked_if(&self, article: &Article) -> Option<String> {

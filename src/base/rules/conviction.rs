@@ -1,8 +1,8 @@
 //! Conviction voting: support grows the longer it stays, and the threshold rises with the share of the pool requested.
 
-use super::resolve::{a_fifth, nothing};
+use super::resolve::{twenty_percent, zero_percent};
 use super::weight::Basis;
-use super::wide_product::Wide;
+use super::wide_product::Uint320;
 use super::{Article, Count, Draft, Facts, Memory, Opening, Play, Resolve, Rule, Tempo, Verdict, Weighting};
 use crate::text::{Prose, exact_part};
 use crate::theory::conviction::keeps;
@@ -22,27 +22,27 @@ pub struct Conviction {
     #[serde(default)]
     pub weight: Basis,
     /// Time in which conviction halves once support is withdrawn, above 0. Default: 3 days.
-    #[serde(default = "three_days")]
+    #[serde(default = "default_half_life")]
     pub half_life: Length,
     /// Share of the uncommitted pool at or above which a proposal can never pass, 0 to 1 (`beta`). Default: 20%.
-    #[serde(default = "a_fifth")]
+    #[serde(default = "twenty_percent")]
     pub reach: Ratio,
     /// Scale of the threshold, 0 to 1 (`rho`): a very small proposal needs lasting support from a share of the weight equal to
     /// `scale` divided by the square of `reach`. Default: 0.2%, which is 5 % of the weight.
-    #[serde(default = "two_in_a_thousand")]
+    #[serde(default = "default_threshold_scale")]
     pub scale: Ratio,
     /// What is left of conviction after a tick, below 1: `alpha`.
-    #[serde(skip, default = "nothing")]
+    #[serde(skip, default = "zero_percent")]
     pub keeps: Ratio,
 }
 
 /// Why there is no game of it.
-pub(super) const CONTINUOUS: &str = "support gathers without an end, against a bar that moves";
+pub(super) const NO_GAME_REASON: &str = "support gathers without an end, against a bar that moves";
 
-fn three_days() -> Length {
+fn default_half_life() -> Length {
     Length::days(3)
 }
-fn two_in_a_thousand() -> Ratio {
+fn default_threshold_scale() -> Ratio {
     Ratio { num: 1, den: 500 }
 }
 
@@ -127,7 +127,7 @@ impl Rule for Conviction {
     }
 
     fn play(&self) -> Result<Play, &'static str> {
-        Err(CONTINUOUS)
+        Err(NO_GAME_REASON)
     }
 }
 
@@ -138,8 +138,8 @@ impl Conviction {
         let (asked, pool) = scale_to_fit(facts.setting.asked.0, facts.setting.pool.0, self.reach);
         let whole = self.reach.den.checked_mul(pool)?;
         let room = self.reach.num.checked_mul(pool)?.checked_sub(self.reach.den.checked_mul(asked)?).filter(|room| *room > 0)?;
-        let has = Wide::product([facts.memory.gathered, self.keeps.den - self.keeps.num, room, room, self.scale.den]);
-        let takes = Wide::product([self.scale.num, facts.electorate.weight.0, self.keeps.den, whole, whole]);
+        let has = Uint320::product([facts.memory.gathered, self.keeps.den - self.keeps.num, room, room, self.scale.den]);
+        let takes = Uint320::product([self.scale.num, facts.electorate.weight.0, self.keeps.den, whole, whole]);
         Some(has > takes)
     }
 }

@@ -73,7 +73,7 @@ impl Council {
     }
 
     /// Whether there are approvals enough, and whether there may still be.
-    fn approved(&self, facts: &Facts) -> (bool, bool) {
+    fn approval_status(&self, facts: &Facts) -> (bool, bool) {
         let enough = |approvals: u32| approvals >= self.approvals;
         let reach = |electorate: Side, refusals: u32| enough(electorate.seats.saturating_sub(refusals));
         let Some(committees) = self.committees else {
@@ -99,7 +99,7 @@ impl Rule for Council {
     /// lidofinance/dual-governance @0d31f5b3.
     fn verdict(&self, facts: &Facts) -> Verdict {
         let count = &facts.count;
-        let (approved, may_be) = self.approved(facts);
+        let (approved, may_be) = self.approval_status(facts);
         let waits = self.wakes().is_some_and(|wakes| facts.elapsed < wakes);
         if self.vetoes.is_some_and(|vetoes| count.no.seats >= vetoes) {
             Verdict::Block
@@ -115,7 +115,7 @@ impl Rule for Council {
     }
 
     fn is_locked(&self, electorate: Side, groups: &[super::GroupFacts]) -> bool {
-        !self.approved(&Facts { groups, ..Facts::all_spoken(electorate) }).1
+        !self.approval_status(&Facts { groups, ..Facts::all_spoken(electorate) }).1
     }
 
     fn wakes(&self) -> Option<Ticks> {
@@ -144,7 +144,7 @@ impl Rule for Council {
             let message = format!("expected at most {seats} approvals, one for each seat, found {needed}");
             return fatal("approvals", message, "");
         }
-        Vec::from_iter(self.vetoes.and_then(|vetoes| Defect::of_objections("vetoes", vetoes, "vetoes", electors.seats)))
+        Vec::from_iter(self.vetoes.and_then(|vetoes| Defect::too_many_objections("vetoes", vetoes, "vetoes", electors.seats)))
     }
 
     /// What is refused between meetings ends before the others have spoken, and tells nothing of how many would have.

@@ -44,11 +44,11 @@ impl Early {
             Early::Super(share) => {
                 let enough = count.yes.weight.0 >= share.ceil_of(facts.electorate.weight.0);
                 let opposed = Facts { count: Count { no: count.no + rest, ..count }, objections: vetoes + rest, ..*facts };
-                let is_safe = share.value() <= 0.5 || vote.carries(&opposed) == Some(true);
-                if enough && is_safe && vote.carries(facts) == Some(true) { Verdict::Pass } else { Verdict::Open }
+                let is_safe = share.value() <= 0.5 || vote.passes_on_tally(&opposed) == Some(true);
+                if enough && is_safe && vote.passes_on_tally(facts) == Some(true) { Verdict::Pass } else { Verdict::Open }
             }
             Early::Carried | Early::Decided => {
-                let result = |(count, objections)| vote.result(&Facts { count, objections, ..*facts });
+                let result = |(count, objections)| vote.current_verdict(&Facts { count, objections, ..*facts });
                 let now = result((count, vetoes));
                 let may_end = now == Verdict::Pass || now == Verdict::Block && self == Early::Decided;
                 let extremes = [

@@ -78,7 +78,7 @@ impl Defect {
     }
 
     /// That of more objections, or whatever else stops a proposal, than there are seats; `None` where there are enough.
-    pub(super) fn of_objections(key: &str, needed: u32, what: &str, seats: Option<u32>) -> Option<Defect> {
+    pub(super) fn too_many_objections(key: &str, needed: u32, what: &str, seats: Option<u32>) -> Option<Defect> {
         let seats = seats.filter(|seats| needed > *seats)?;
         let never = format!("{needed} {what} can never block: the body has {seats} seat{}", if seats == 1 { "" } else { "s" });
         Some(Defect::new(Flaw::FutileObjections, key, never, format!("ask for at most {seats}")))

@@ -27,11 +27,11 @@ pub struct Recall<T = Ticks> {
     #[schemars(with = "Threshold")]
     pub share: Ratio,
     /// Time between recall polls, above 0. Default: 30 days, assumed.
-    #[serde(default = "a_month::<T>")]
+    #[serde(default = "thirty_days::<T>")]
     pub every: T,
 }
 
-fn a_month<T: From<Length>>() -> T {
+fn thirty_days<T: From<Length>>() -> T {
     Length::days(30).into()
 }
 

@@ -8,7 +8,7 @@
 //!
 //! What is committed to work stays; only free money can be claimed. Money is floored to its unit, the dust stays behind.
 
-use super::resolve::{a_fifth, nothing};
+use super::resolve::{twenty_percent, zero_percent};
 use crate::text::{Prose, exact_part};
 use crate::units::{Money, Ratio, Tick, Ticks};
 use crate::written::{Length, Threshold};
@@ -91,13 +91,13 @@ impl<T: From<Length>> Default for Notice<T> {
 #[schemars(rename = "ForkRight", bound = "T: JsonSchema + Serialize + From<Length>")]
 pub struct ForkRight<T = Ticks> {
     /// Share of the money paid in that the notices must exceed to start a fork, 0 to 1, in steps of 0.0001. Default: 20%.
-    #[serde(default = "a_fifth")]
+    #[serde(default = "twenty_percent")]
     #[serde(deserialize_with = "Threshold::read_exceeded")]
     #[schemars(with = "Threshold")]
     pub above: Ratio,
     /// Time during which others may join the fork, from the evening on which the threshold is exceeded, above 0. Default: 7
     /// days.
-    #[serde(default = "a_week::<T>")]
+    #[serde(default = "seven_days::<T>")]
     pub window: T,
 }
 
@@ -121,10 +121,10 @@ pub struct Exit<T = Ticks> {
     #[serde(default)]
     pub notice: Notice<T>,
     /// Time from the start during which nobody may give notice. Default: 0 days.
-    #[serde(default = "no_time::<T>")]
+    #[serde(default = "zero_days::<T>")]
     pub lock_up: T,
     /// Share of a departing member's claim that is forfeited, 0 to 1. Default: 0.
-    #[serde(default = "nothing")]
+    #[serde(default = "zero_percent")]
     pub penalty: Ratio,
     /// When notice can be given. Absent: on any day.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -137,10 +137,10 @@ pub struct Exit<T = Ticks> {
     pub fork: Option<ForkRight<T>>,
 }
 
-fn a_week<T: From<Length>>() -> T {
+fn seven_days<T: From<Length>>() -> T {
     Length::days(7).into()
 }
-fn no_time<T: From<Length>>() -> T {
+fn zero_days<T: From<Length>>() -> T {
     Length::days(0).into()
 }
 

@@ -1,6 +1,6 @@
 //! Continuous approval: the incumbent proposal is replaced as soon as another has more approval.
 
-use super::conviction::CONTINUOUS;
+use super::conviction::NO_GAME_REASON;
 use super::weight::Basis;
 use super::{Article, Draft, Facts, Opening, Play, Resolve, Rule, Tempo, Verdict, Weighting};
 use crate::text::Prose;
@@ -78,6 +78,6 @@ impl Rule for Hat {
     }
 
     fn play(&self) -> Result<Play, &'static str> {
-        Err(CONTINUOUS)
+        Err(NO_GAME_REASON)
     }
 }

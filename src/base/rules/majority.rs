@@ -54,14 +54,14 @@ pub enum Majority {
 }
 
 /// What a majority asks of the ballots in favour.
-struct Bar {
+struct Requirement {
     /// Among which ballots; `None` among the whole electorate.
     among: Option<QuorumBase>,
-    whole: Side,
+    base_total: Side,
     /// What share of them.
     share: Ratio,
     /// Whether the share itself is too little.
-    is_more: bool,
+    is_strict: bool,
 }
 
 impl Majority {
@@ -84,14 +84,14 @@ impl Majority {
     ///
     /// * `whole`: weight of the whole electorate.
     pub fn carries(&self, count: &Count, whole: Weight) -> Option<bool> {
-        let Bar { whole, share, is_more, .. } = self.bar(count, Side { seats: 0, weight: whole });
+        let Requirement { base_total: whole, share, is_strict, .. } = self.requirement(count, Side { seats: 0, weight: whole });
         let (yes, whole) = (count.yes.weight.0, whole.weight.0);
-        if is_more { Some(share.is_exceeded_by(yes, whole)) } else { (whole > 0).then(|| share.is_reached_by(yes, whole)) }
+        if is_strict { Some(share.is_exceeded_by(yes, whole)) } else { (whole > 0).then(|| share.is_reached_by(yes, whole)) }
     }
 
     /// What there was in favour, and what it takes.
     pub fn gap(&self, count: &Count, electorate: Side) -> Gap {
-        let Bar { among, whole, share, is_more } = self.bar(count, electorate);
+        let Requirement { among, base_total: whole, share, is_strict: is_more } = self.requirement(count, electorate);
         let needed = if is_more { share.floor_of(whole.weight.0) } else { share.ceil_of(whole.weight.0) };
         Gap { counted: QuorumBase::Yes, among, had: count.yes, whole, needed: Weight(needed), is_more }
     }
@@ -117,14 +117,14 @@ impl Majority {
         }
     }
 
-    fn bar(&self, count: &Count, electorate: Side) -> Bar {
-        let bar = |among, whole, share: Ratio, is_more| match share.strictly_above() {
-            Some(share) => Bar { among, whole, share, is_more: true },
-            None => Bar { among, whole, share, is_more },
+    fn requirement(&self, count: &Count, electorate: Side) -> Requirement {
+        let bar = |among, base_total, share: Ratio, is_strict| match share.strictly_above() {
+            Some(share) => Requirement { among, base_total, share, is_strict: true },
+            None => Requirement { among, base_total, share, is_strict },
         };
-        let of_sides = |share, is_more| bar(Some(QuorumBase::YesAndNo), count.yes + count.no, share, is_more);
-        let of_cast = |share, is_more| bar(Some(QuorumBase::Cast), count.cast(), share, is_more);
-        let of_all = |share, is_more| bar(None, electorate, share, is_more);
+        let of_sides = |share, is_strict| bar(Some(QuorumBase::YesAndNo), count.yes + count.no, share, is_strict);
+        let of_cast = |share, is_strict| bar(Some(QuorumBase::Cast), count.cast(), share, is_strict);
+        let of_all = |share, is_strict| bar(None, electorate, share, is_strict);
         match *self {
             Majority::Half => of_sides(Ratio::HALF, true),
             Majority::Above(share) => of_sides(share, true),
@@ -138,22 +138,22 @@ impl Majority {
 
     /// What carries, in full.
     pub fn provisions(&self) -> Prose {
-        let Bar { among, share, is_more, .. } = self.bar(&Count::default(), Side::default());
+        let Requirement { among, share, is_strict, .. } = self.requirement(&Count::default(), Side::default());
         let votes = match among {
-            Some(QuorumBase::YesAndNo) if is_more && share == Ratio::HALF => {
+            Some(QuorumBase::YesAndNo) if is_strict && share == Ratio::HALF => {
                 return Prose::of("it passes with more votes for than against; a tie fails");
             }
             Some(QuorumBase::Cast) => "the votes cast, abstentions included,",
             Some(_) => "the votes cast, abstentions aside,",
             None => "all votes, cast or not,",
         };
-        let enough = match is_more {
+        let enough = match is_strict {
             true => format!("more than {} of {votes}", exact_part(share)),
             false if share.num < share.den => format!("at least {} of {votes}", exact_part(share)),
             false if among.is_some() => format!("all {votes}"),
             false => return Prose::of("it passes only if everybody who has a vote casts it in favour"),
         };
         Prose::of(format!("it passes if {enough} are in favour"))
-            .and_if(!is_more && among.is_some(), "with no such votes it lapses")
+            .and_if(!is_strict && among.is_some(), "with no such votes it lapses")
     }
 }

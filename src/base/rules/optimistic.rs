@@ -105,7 +105,7 @@ pub struct Optimistic<T = Ticks> {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub grounds: Option<Vec<Ground>>,
     /// Who judges whether an objection has valid grounds: `nobody`, `other_members` or a body. Default: `nobody`.
-    #[serde(default = "nobody")]
+    #[serde(default = "default_judge")]
     pub judged_by: String,
     /// Bond that an objector posts from the objector's own `purse`, in currency units; it is forfeited if the judges dismiss the
     /// objection, and returned otherwise. A member who cannot pay cannot object. Default: 0.
@@ -114,7 +114,7 @@ pub struct Optimistic<T = Ticks> {
 }
 
 /// Nobody judges objections.
-pub(super) fn nobody() -> String {
+pub(super) fn default_judge() -> String {
     "nobody".to_owned()
 }
 
@@ -122,7 +122,7 @@ impl Optimistic {
     /// A window in which so many objections block at once, on any grounds, judged by nobody.
     pub fn of(window: Ticks, objections: Objections) -> Optimistic {
         let (body, weight, curve, cap) = (String::new(), Basis::PerSeat, Curve::Linear, None);
-        let (bites, grounds, judged_by, bond) = (Bites::AtOnce, None, nobody(), Money(0));
+        let (bites, grounds, judged_by, bond) = (Bites::AtOnce, None, default_judge(), Money(0));
         Optimistic { body, window, objections, bites, weight, curve, cap, grounds, judged_by, bond }
     }
 }
@@ -141,7 +141,7 @@ impl Resolve for Optimistic {
     fn resolve(written: &Optimistic<Length>, draft: &mut dyn Draft) -> Optimistic {
         let Optimistic { body, window, objections, bites, weight, curve, cap, grounds, judged_by, bond } = written.clone();
         let window = draft.ticks("window", window);
-        objections.check(draft);
+        objections.validate(draft);
         if bond > Money(0) {
             draft.check_purses("bond", bond);
             if judged_by == "nobody" {
@@ -194,7 +194,7 @@ impl Rule for Optimistic {
     fn check(&self, electors: &Electors) -> Vec<Defect> {
         let futile = |key, never: &str, hint: &str| Some(Defect::new(Flaw::FutileObjections, key, never, hint));
         Vec::from_iter(match &self.objections {
-            Objections::Seats(needed) => Defect::of_objections("objections.seats", *needed, "objections", electors.seats),
+            Objections::Seats(needed) => Defect::too_many_objections("objections.seats", *needed, "objections", electors.seats),
             Objections::Votes(needed) if electors.votes.is_some_and(|all| all < *needed) => {
                 let never = "these objections take more votes than all have together: nothing is ever blocked";
                 futile("objections", never, "ask for less, or for a share: `objections = { weight = \"20%\" }`")
@@ -308,7 +308,7 @@ impl Rule for Optimistic {
 }
 
 impl Objections {
-    fn check(&self, draft: &mut dyn Draft) {
+    fn validate(&self, draft: &mut dyn Draft) {
         const ZERO_HINT: &str = "nothing could pass; `weight_above = 0` asks for any objection at all";
         match self {
             Objections::Seats(seats) => draft.at_least_one("objections.seats", "seat", *seats),

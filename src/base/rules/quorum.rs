@@ -4,7 +4,7 @@
 //! definition alone moves the share of votes that reach a result by factors (see [`crate::theory::active_vote`]).
 
 use super::turnout::Dynamic;
-use super::wide_product::Wide;
+use super::wide_product::Uint320;
 use super::{Facts, Side};
 use crate::text::{Prose, at_least, exact_part, part};
 use crate::units::{Ratio, Weight};
@@ -178,14 +178,14 @@ impl Quorum {
     ///
     /// An electorate without weight meets every share of itself with nobody.
     pub fn is_met(&self, rounding: Rounding, facts: &Facts) -> bool {
-        self.is_enough(self.counted().of(facts), rounding, facts)
+        self.is_enough(self.counted().counted_votes(facts), rounding, facts)
     }
 
     /// What there was of what it counts, and the least that would have been enough. Under [`Quorum::SquareRoot`] a seat weighs one
     /// vote in both.
     pub fn gap(&self, rounding: Rounding, facts: &Facts) -> Gap {
         let (counted, whole) = (self.counted(), facts.electorate);
-        let had = counted.of(facts);
+        let had = counted.counted_votes(facts);
         let gap = Gap { counted, among: None, had, whole, needed: Weight(0), is_more: false };
         if !matches!(self, Quorum::SquareRoot(_)) {
             let enough = |weight: u64| self.is_enough(Side { weight: Weight(weight), ..had }, rounding, facts);
@@ -214,8 +214,8 @@ impl Quorum {
                 Rounding::Ceil => part >= ceil_to_whole_vote(share.ceil_of(whole)),
             },
             Quorum::ForWeight(votes) | Quorum::ParticipationWeight(votes) => part >= votes.0,
-            Quorum::SquareRoot(factor) => reaches_root(factor.0, counted.seats, facts.electorate.seats),
-            Quorum::FollowsTurnout { min, max } => reaches_between(min, max, facts.usual_turnout, part, whole),
+            Quorum::SquareRoot(factor) => meets_sqrt_quorum(factor.0, counted.seats, facts.electorate.seats),
+            Quorum::FollowsTurnout { min, max } => meets_sliding_quorum(min, max, facts.usual_turnout, part, whole),
             Quorum::GrowsWithOpposition { min, max, slope } => {
                 let against = facts.count.no.weight.0;
                 if rounding == Rounding::Floor {
@@ -223,7 +223,7 @@ impl Quorum {
                     let steps = Dynamic { min_bps, max_bps, coefficient_e6: slope.0.floor_of(1_000_000) };
                     steps.votes(against, whole).is_none_or(|votes| part >= floor_to_whole_vote(votes))
                 } else {
-                    max.is_reached_by(part, whole) || reaches_growth(min, slope.0, against, part, whole)
+                    max.is_reached_by(part, whole) || meets_dynamic_quorum(min, slope.0, against, part, whole)
                 }
             }
         }
@@ -291,7 +291,7 @@ pub fn least(most: u64, enough: impl Fn(u64) -> bool) -> u64 {
 }
 
 impl QuorumBase {
-    pub(super) fn of(self, facts: &Facts) -> Side {
+    pub(super) fn counted_votes(self, facts: &Facts) -> Side {
         let count = &facts.count;
         match self {
             QuorumBase::Cast => count.cast(),
@@ -314,22 +314,22 @@ fn ceil_to_whole_vote(weight: u64) -> u64 {
 }
 
 /// `part >= factor * sqrt(whole)`, compared as squares: `(part * den)^2 >= num^2 * whole`.
-fn reaches_root(factor: Ratio, part: u32, whole: u32) -> bool {
+fn meets_sqrt_quorum(factor: Ratio, part: u32, whole: u32) -> bool {
     let [part, whole] = [part, whole].map(u64::from);
-    Wide::product([part, part, factor.den, factor.den]) >= Wide::product([factor.num, factor.num, whole])
+    Uint320::product([part, part, factor.den, factor.den]) >= Uint320::product([factor.num, factor.num, whole])
 }
 
 /// `part >= (min (1 - at) + max at) * whole`, cleared of fractions. `at` above 1 counts as 1.
-fn reaches_between(min: Ratio, max: Ratio, at: Ratio, part: u64, whole: u64) -> bool {
+fn meets_sliding_quorum(min: Ratio, max: Ratio, at: Ratio, part: u64, whole: u64) -> bool {
     let up = at.num.min(at.den);
-    let need = Wide::product([whole, min.num, max.den, at.den - up]).plus(Wide::product([whole, max.num, min.den, up]));
-    Wide::product([part, min.den, max.den, at.den]) >= need
+    let need = Uint320::product([whole, min.num, max.den, at.den - up]).plus(Uint320::product([whole, max.num, min.den, up]));
+    Uint320::product([part, min.den, max.den, at.den]) >= need
 }
 
 /// `part >= min * whole + slope * against`, cleared of fractions.
-fn reaches_growth(min: Ratio, slope: Ratio, against: u64, part: u64, whole: u64) -> bool {
-    let need = Wide::product([whole, min.num, slope.den]).plus(Wide::product([against, slope.num, min.den]));
-    Wide::product([part, min.den, slope.den]) >= need
+fn meets_dynamic_quorum(min: Ratio, slope: Ratio, against: u64, part: u64, whole: u64) -> bool {
+    let need = Uint320::product([whole, min.num, slope.den]).plus(Uint320::product([against, slope.num, min.den]));
+    Uint320::product([part, min.den, slope.den]) >= need
 }
 
 #[cfg(test)]

@@ -29,7 +29,7 @@ pub fn share_below(share: Ratio) -> String {
 
 impl Quorum {
     /// How a vote fared with it; `None` where nothing is asked for.
-    pub(super) fn hurdle(&self, rounding: Rounding, facts: &Facts) -> Option<QuorumCheck> {
+    pub(super) fn quorum_check(&self, rounding: Rounding, facts: &Facts) -> Option<QuorumCheck> {
         let counted = self.counted();
         let lowered: fn(Ratio) -> String = match counted {
             QuorumBase::Cast => |had| format!("{{ participation = {} }}", share_below(had)),
@@ -38,7 +38,7 @@ impl Quorum {
             QuorumBase::YesAndNo => |had| format!("{{ for_and_against = {} }}", share_below(had)),
             QuorumBase::No => |had| format!("{{ against = {} }}", share_below(had)),
         };
-        let had = Ratio { num: counted.of(facts).weight.0, den: facts.electorate.weight.0.max(1) };
+        let had = Ratio { num: counted.counted_votes(facts).weight.0, den: facts.electorate.weight.0.max(1) };
         let is_met = self.is_met(rounding, facts);
         (*self != Quorum::None).then_some(QuorumCheck { key: "quorum", counted, had, is_met, lowered })
     }

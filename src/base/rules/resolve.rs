@@ -7,13 +7,13 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 // What keys of several rules stand for where a scenario leaves them out.
-pub(super) fn one() -> u32 {
+pub(super) fn default_one() -> u32 {
     1
 }
-pub(super) fn nothing() -> Ratio {
+pub(super) fn zero_percent() -> Ratio {
     Ratio::percent(0)
 }
-pub(super) fn a_fifth() -> Ratio {
+pub(super) fn twenty_percent() -> Ratio {
     Ratio::percent(20)
 }
 

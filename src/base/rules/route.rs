@@ -185,7 +185,7 @@ pub enum Step {
 
 /// The first stage for a proposal of this cost; passed if no stage applies to it.
 pub fn begin(route: &Route, cost: Money) -> Step {
-    following(route, 0, cost)
+    next_applicable_step(route, 0, cost)
 }
 
 /// Where a proposal of this cost goes after `ending` at `stage`, having been revised `revisions` times.
@@ -197,7 +197,7 @@ pub fn advance(route: &Route, stage: StageId, ending: Ending, cost: Money, revis
         Ending::Lapse => left.on_lapse,
     };
     match next {
-        Next::Continue => following(route, stage.idx() + 1, cost),
+        Next::Continue => next_applicable_step(route, stage.idx() + 1, cost),
         Next::Reject if ending == Ending::Lapse => Step::Lapsed,
         Next::Reject => Step::Rejected,
         Next::Revise { at_most, last, .. } if revisions.checked_add(1) == Some(at_most) => Step::Revise(stage, last),
@@ -207,7 +207,7 @@ pub fn advance(route: &Route, stage: StageId, ending: Ending, cost: Money, revis
     }
 }
 
-fn following(route: &Route, from: usize, cost: Money) -> Step {
+fn next_applicable_step(route: &Route, from: usize, cost: Money) -> Step {
     let found = (from..route.len()).find(|&idx| route[idx].guard.holds(cost));
     found.map_or(Step::Passed, |idx| Step::Enter(StageId(u8::try_from(idx).expect("a route has at most 256 stages"))))
 }

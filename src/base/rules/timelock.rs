@@ -15,7 +15,7 @@ pub struct Retains {
     /// The body, or `own_cell`.
     pub body: String,
     /// Source of each seat's voting weight. Default: `contribution`.
-    #[serde(default = "contribution")]
+    #[serde(default = "default_basis")]
     pub weight: Basis,
     /// Share of the weight that must remain, 0 to 1; the amount is rounded down, and reaching it exactly is enough.
     #[serde(deserialize_with = "Threshold::read")]
@@ -23,7 +23,7 @@ pub struct Retains {
     pub share: Ratio,
 }
 
-fn contribution() -> Basis {
+fn default_basis() -> Basis {
     Basis::Contribution
 }
 

@@ -3,12 +3,12 @@
 use crate::units::Ratio;
 
 /// Parts in one whole of a number with 18 decimals, as Cosmos keeps them.
-const WHOLE: u128 = 1_000_000_000_000_000_000;
+const FIXED_POINT_ONE: u128 = 1_000_000_000_000_000_000;
 
-/// Returns so many tenths of a share, in parts of [`WHOLE`]. The share is capped at 1 and rounded down to 18 decimals; the
+/// Returns so many tenths of a share, in parts of [`FIXED_POINT_ONE`]. The share is capped at 1 and rounded down to 18 decimals; the
 /// product is rounded half to even.
-fn tenths_of(tenths: u128, share: Ratio) -> u128 {
-    let product = tenths * (u128::from(share.num.min(share.den)) * WHOLE / u128::from(share.den));
+fn tenths_of_share(tenths: u128, share: Ratio) -> u128 {
+    let product = tenths * (u128::from(share.num.min(share.den)) * FIXED_POINT_ONE / u128::from(share.den));
     let (floor, rest) = (product / 10, product % 10);
     floor + u128::from(rest > 5 || rest == 5 && floor % 2 == 1)
 }
@@ -18,8 +18,8 @@ fn tenths_of(tenths: u128, share: Ratio) -> u128 {
 /// # Source
 /// AtomOne's `x/gov/keeper/participation_ema.go`, cosmos/cosmos-sdk @00b6c724.
 pub fn next_usual(usual: Ratio, turnout: Ratio) -> Ratio {
-    let (kept, new) = (tenths_of(8, usual), tenths_of(2, turnout));
-    Ratio { num: u64::try_from(kept + new).expect("a share is at most one whole"), den: WHOLE as u64 }
+    let (kept, new) = (tenths_of_share(8, usual), tenths_of_share(2, turnout));
+    Ratio { num: u64::try_from(kept + new).expect("a share is at most one whole"), den: FIXED_POINT_ONE as u64 }
 }
 
 /// Nouns' quorum that grows with the votes against.
@@ -54,7 +54,7 @@ mod tests {
 
     #[test]
     fn the_usual_turnout_moves_a_fifth_of_the_way() {
-        const WHOLE: u64 = super::WHOLE as u64;
+        const WHOLE: u64 = super::FIXED_POINT_ONE as u64;
         for (before, turnout, after) in [
             (ratio(1, 2), ratio(5, 100), ratio(41, 100)), // Vector ema-01.
             (ratio(1, 2), ratio(0, 1), ratio(4, 10)),

@@ -41,7 +41,7 @@ impl Veto {
         }
     }
 
-    pub(super) fn share(self) -> (Ratio, Enough) {
+    pub(super) fn threshold_share(self) -> (Ratio, Enough) {
         match self {
             Veto::AboveOfCast(share) => (share, Enough::Above),
             Veto::AtLeastOfCast(share) => (share, Enough::AtLeast),
@@ -49,15 +49,15 @@ impl Veto {
     }
 
     /// Describes the threshold: `more than a third`.
-    pub(super) fn threshold(self) -> String {
+    pub(super) fn describe_threshold(self) -> String {
         match self {
             Veto::AboveOfCast(share) => format!("more than {}", exact_part(share)),
             Veto::AtLeastOfCast(share) => at_least(share, exact_part),
         }
     }
 
-    pub(super) fn provision(self) -> String {
-        let threshold = self.threshold();
+    pub(super) fn describe_rule(self) -> String {
+        let threshold = self.describe_threshold();
         format!("a vote against can be a veto; it fails if {threshold} of the votes cast, abstentions included, are vetoes")
     }
 }

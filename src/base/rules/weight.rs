@@ -7,7 +7,7 @@
 //!   holding -- basis --> votes -- curve --> (federation of the body) -- cap --> weight
 //! ```
 
-use super::wide_product::Wide;
+use super::wide_product::Uint320;
 use crate::text::{Prose, exact_part};
 use crate::units::{Ratio, Weight};
 use schemars::JsonSchema;
@@ -44,7 +44,7 @@ pub struct Holding {
 
 impl Holding {
     /// What there is under one measure, each in its own unit.
-    fn amount(&self, measure: Measure) -> u64 {
+    fn amount_in_measure(&self, measure: Measure) -> u64 {
         match measure {
             Measure::Seat => Weight::ONE.0,
             Measure::Contribution => self.contribution.0,
@@ -62,7 +62,7 @@ impl Totals {
     /// Takes in one more seat.
     pub fn add(&mut self, holding: &Holding) {
         for (total, measure) in self.0.iter_mut().zip(Measure::ALL) {
-            *total = total.saturating_add(holding.amount(measure));
+            *total = total.saturating_add(holding.amount_in_measure(measure));
         }
     }
 }
@@ -87,27 +87,27 @@ pub struct Mix {
 
 impl Mix {
     /// The parts in the order of [`Measure::ALL`].
-    fn parts(&self) -> [Ratio; 4] {
+    fn measure_shares(&self) -> [Ratio; 4] {
         let Mix { per_seat, contribution, tokens, reputation } = *self;
         [per_seat, contribution, tokens, reputation].map(|part| part.unwrap_or(Ratio { num: 0, den: 1 }))
     }
 
     /// Whether the parts add up to one exactly.
     pub fn is_whole(&self) -> bool {
-        let parts = self.parts();
+        let parts = self.measure_shares();
         // Each part times the denominators of the others, against all denominators.
         let scaled =
-            |at: usize| Wide::product::<4>(std::array::from_fn(|of| if of == at { parts[of].num } else { parts[of].den }));
-        scaled(0).plus(scaled(1)).plus(scaled(2)).plus(scaled(3)) == Wide::product(parts.map(|part| part.den))
+            |at: usize| Uint320::product::<4>(std::array::from_fn(|of| if of == at { parts[of].num } else { parts[of].den }));
+        scaled(0).plus(scaled(1)).plus(scaled(2)).plus(scaled(3)) == Uint320::product(parts.map(|part| part.den))
     }
 
     /// Each part is shared out in proportion to what the seats have of it; all together have one vote a seat. A part of which
     /// nobody has anything counts for nobody.
-    fn votes(&self, holding: &Holding, all: &Totals) -> Weight {
+    fn voting_weight(&self, holding: &Holding, all: &Totals) -> Weight {
         let body = all.0[0];
-        let own = self.parts().into_iter().zip(Measure::ALL).zip(all.0).map(|((part, measure), total)| {
+        let own = self.measure_shares().into_iter().zip(Measure::ALL).zip(all.0).map(|((part, measure), total)| {
             let pot = u128::from(part.floor_of(body));
-            let own = u128::from(holding.amount(measure));
+            let own = u128::from(holding.amount_in_measure(measure));
             u64::try_from((own * pot).checked_div(u128::from(total)).unwrap_or(0)).expect("a part is no more than the whole")
         });
         Weight(own.sum())
@@ -146,7 +146,7 @@ impl Basis {
     /// Whether a measure plays a part.
     pub fn reads(&self, measure: Measure) -> bool {
         match self {
-            Basis::Mixed(mix) => mix.parts().iter().zip(Measure::ALL).any(|(part, of)| of == measure && part.num > 0),
+            Basis::Mixed(mix) => mix.measure_shares().iter().zip(Measure::ALL).any(|(part, of)| of == measure && part.num > 0),
             _ => self.measure() == Some(measure),
         }
     }
@@ -204,8 +204,8 @@ impl Weighting {
     /// The weight of a seat before any cap, in a body that has so much in all.
     pub fn uncapped(&self, holding: &Holding, all: &Totals) -> Weight {
         let votes = match (&self.basis, self.basis.measure()) {
-            (Basis::Mixed(mix), _) => mix.votes(holding, all),
-            (_, measure) => Weight(measure.map_or(0, |measure| holding.amount(measure))),
+            (Basis::Mixed(mix), _) => mix.voting_weight(holding, all),
+            (_, measure) => Weight(measure.map_or(0, |measure| holding.amount_in_measure(measure))),
         };
         self.curve.of(votes)
     }
@@ -226,7 +226,7 @@ impl Weighting {
             Basis::Tokens => Some("members have one vote for each token".to_owned()),
             Basis::Reputation => Some("members have one vote for each point of reputation".to_owned()),
             Basis::Mixed(mix) => {
-                let parts = mix.parts().into_iter().zip(["equally", "by money pledged", "by tokens", "by reputation"]);
+                let parts = mix.measure_shares().into_iter().zip(["equally", "by money pledged", "by tokens", "by reputation"]);
                 let parts = parts.filter(|(part, _)| part.num > 0).map(|(part, how)| format!("{} {how}", exact_part(part)));
                 Some(format!("the votes are shared out among the members: {}", parts.collect::<Vec<_>>().join(", ")))
             }

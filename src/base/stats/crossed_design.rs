@@ -17,9 +17,9 @@ const MIN_UNITS_TO_PERMUTE: usize = 10;
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Crossing {
     /// Numbers of the setting and of the world of each row; empty where nothing is crossed.
-    rows: Vec<[usize; 2]>,
+    unit_ids_by_row: Vec<[usize; 2]>,
     /// Whether the rows of a setting, and those of a world, stay together.
-    together: [bool; 2],
+    clustered: [bool; 2],
 }
 
 impl Crossing {
@@ -29,31 +29,31 @@ impl Crossing {
     /// many replicates. Both are dealt out row by row.
     pub fn of(rows: Vec<[usize; 2]>, replicates: usize) -> Crossing {
         let [settings, worlds] = [0, 1].map(|side| distinct_units(&rows, side).len());
-        let together = [settings >= MIN_UNITS_TO_PERMUTE, worlds >= MIN_UNITS_TO_PERMUTE || replicates < MIN_UNITS_TO_PERMUTE];
-        let is_crossed = settings > 1 && worlds > 1 && rows.len() > settings.max(worlds) && together != [false; 2];
-        if is_crossed { Crossing { rows, together } } else { Crossing::default() }
+        let clustered = [settings >= MIN_UNITS_TO_PERMUTE, worlds >= MIN_UNITS_TO_PERMUTE || replicates < MIN_UNITS_TO_PERMUTE];
+        let is_crossed = settings > 1 && worlds > 1 && rows.len() > settings.max(worlds) && clustered != [false; 2];
+        if is_crossed { Crossing { unit_ids_by_row: rows, clustered } } else { Crossing::default() }
     }
 
     /// Whether rows share luck.
     pub fn is_crossed(&self) -> bool {
-        !self.rows.is_empty()
+        !self.unit_ids_by_row.is_empty()
     }
 
     /// Of some of the rows.
     #[must_use]
     pub fn among(&self, rows: &[usize]) -> Crossing {
-        let kept = if self.is_crossed() { rows.iter().map(|&row| self.rows[row]).collect() } else { Vec::new() };
-        Crossing { rows: kept, together: self.together }
+        let kept = if self.is_crossed() { rows.iter().map(|&row| self.unit_ids_by_row[row]).collect() } else { Vec::new() };
+        Crossing { unit_ids_by_row: kept, clustered: self.clustered }
     }
 
     /// The world of each row, where worlds stay together.
     pub fn worlds(&self) -> Option<Vec<usize>> {
-        self.together[1].then(|| self.rows.iter().map(|row| row[1]).collect())
+        self.clustered[1].then(|| self.unit_ids_by_row.iter().map(|row| row[1]).collect())
     }
 
     /// How many of `n` rows have luck of their own.
     pub fn independent(&self, n: usize) -> usize {
-        let of = |side: usize| if self.together[side] { distinct_units(&self.rows, side).len() } else { n };
+        let of = |side: usize| if self.clustered[side] { distinct_units(&self.unit_ids_by_row, side).len() } else { n };
         if self.is_crossed() { of(0).min(of(1)) } else { n }
     }
 
@@ -62,8 +62,8 @@ impl Crossing {
         if !self.is_crossed() {
             return random_permutation(n, dice);
         }
-        let place: BTreeMap<[usize; 2], usize> = self.rows.iter().enumerate().map(|(at, row)| (*row, at)).collect();
-        let there = [0, 1].map(|side| distinct_units(&self.rows, side));
+        let place: BTreeMap<[usize; 2], usize> = self.unit_ids_by_row.iter().enumerate().map(|(at, row)| (*row, at)).collect();
+        let there = [0, 1].map(|side| distinct_units(&self.unit_ids_by_row, side));
         let deal = |side: usize, dice: &mut Stream| -> BTreeMap<usize, usize> {
             let order = random_permutation(there[side].len(), dice);
             there[side].iter().zip(order).map(|(unit, to)| (*unit, there[side][to])).collect()
@@ -71,7 +71,7 @@ impl Crossing {
         let whole = [0, 1].map(|side| deal(side, dice));
         // What does not stay together is dealt out anew within each unit of the other side.
         let apart = [0, 1].map(|side| {
-            let others = if self.together[side] { [].iter() } else { there[1 - side].iter() };
+            let others = if self.clustered[side] { [].iter() } else { there[1 - side].iter() };
             others.map(|other| (*other, deal(side, dice))).collect::<BTreeMap<_, _>>()
         });
         let target = |row: &[usize; 2]| [0, 1].map(|side| apart[side].get(&row[1 - side]).unwrap_or(&whole[side])[&row[side]]);
@@ -79,11 +79,11 @@ impl Crossing {
             let wanted = target(row);
             // A row that is missing is stood in for by another of its world.
             place.get(&wanted).copied().unwrap_or_else(|| {
-                let others: Vec<usize> = (0..n).filter(|&other| self.rows[other][1] == wanted[1]).collect();
+                let others: Vec<usize> = (0..n).filter(|&other| self.unit_ids_by_row[other][1] == wanted[1]).collect();
                 others[dice.below(others.len())]
             })
         };
-        self.rows.iter().map(&mut found).collect()
+        self.unit_ids_by_row.iter().map(&mut found).collect()
     }
 
     /// How often each of `n` rows is drawn in a resample.
@@ -97,12 +97,12 @@ impl Crossing {
             return drawn(n);
         }
         let times = [0, 1].map(|side| {
-            let units = if self.together[side] { distinct_units(&self.rows, side) } else { Vec::new() };
+            let units = if self.clustered[side] { distinct_units(&self.unit_ids_by_row, side) } else { Vec::new() };
             let times = drawn(units.len());
             units.into_iter().zip(times).collect::<BTreeMap<usize, f64>>()
         });
         let times_drawn = |row: &[usize; 2], side: usize| times[side].get(&row[side]).copied().unwrap_or(1.0);
-        self.rows.iter().map(|row| times_drawn(row, 0) * times_drawn(row, 1)).collect()
+        self.unit_ids_by_row.iter().map(|row| times_drawn(row, 0) * times_drawn(row, 1)).collect()
     }
 }
 

@@ -16,13 +16,13 @@ use crate::theory::binomial;
 pub fn paired_yes_no(a: &[f64], b: &[f64], level: f64) -> Option<Paired> {
     let paired = paired(a, b, level)?;
     let table = ContingencyTable::from_pairs(a, b);
-    Some(Paired { interval: table.interval(level), p: Some(table.mcnemar_p_value()), ..paired })
+    Some(Paired { interval: table.difference_interval(level), p: Some(table.mcnemar_p_value()), ..paired })
 }
 
 /// Pairs by what they say.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct ContingencyTable {
-    both: usize,
+    n_both: usize,
     only_a: usize,
     only_b: usize,
     neither: usize,
@@ -32,19 +32,19 @@ impl ContingencyTable {
     fn from_pairs(a: &[f64], b: &[f64]) -> ContingencyTable {
         let count = |in_a, in_b| a.iter().zip(b).filter(|(a, b)| (**a >= 0.5, **b >= 0.5) == (in_a, in_b)).count();
         let (only_a, only_b) = (count(true, false), count(false, true));
-        ContingencyTable { both: count(true, true), only_a, only_b, neither: count(false, false) }
+        ContingencyTable { n_both: count(true, true), only_a, only_b, neither: count(false, false) }
     }
 
     /// The interval of the share of `b` less that of `a`: Wilson's ends of the two, put together as their correlation says.
-    fn interval(self, level: f64) -> Option<Interval> {
-        let ContingencyTable { both, only_a, only_b, neither } = self;
-        let n = both + only_a + only_b + neither;
+    fn difference_interval(self, level: f64) -> Option<Interval> {
+        let ContingencyTable { n_both, only_a, only_b, neither } = self;
+        let n = n_both + only_a + only_b + neither;
         let of = |yes: usize| {
             let interval = wilson(yes, n, level)?;
             let share = yes as f64 / n as f64;
             Some((share, share - interval.low, interval.high - share))
         };
-        let ((a, a_down, a_up), (b, b_down, b_up)) = (of(both + only_a)?, of(both + only_b)?);
+        let ((a, a_down, a_up), (b, b_down, b_up)) = (of(n_both + only_a)?, of(n_both + only_b)?);
         let phi = self.correlation(n as f64);
         let apart = |one: f64, other: f64| math::sqrt((one * one - 2.0 * phi * one * other + other * other).max(0.0));
         let difference = b - a;
@@ -54,7 +54,7 @@ impl ContingencyTable {
 
     /// How far the two go together, with Newcombe's correction for continuity; 0 where one of them never changes.
     fn correlation(self, n: f64) -> f64 {
-        let [both, only_a, only_b, neither] = [self.both, self.only_a, self.only_b, self.neither].map(|pairs| pairs as f64);
+        let [both, only_a, only_b, neither] = [self.n_both, self.only_a, self.only_b, self.neither].map(|pairs| pairs as f64);
         let margins = (both + only_a) * (only_b + neither) * (both + only_b) * (only_a + neither);
         if margins <= 0.0 {
             return 0.0;

@@ -38,13 +38,13 @@ pub fn quantile_interval(sorted: &[f64], p: f64, level: f64) -> Option<Interval>
 fn interval_ranks(n: u32, p: f64, level: f64) -> Option<(usize, usize)> {
     let chances = binomial::probabilities(n, p);
     let tail = 0.5 * (1.0 - level);
-    let low = entries_within(chances.iter(), tail);
-    let high = chances.len() - entries_within(chances.iter().rev(), tail);
+    let low = n_entries_within_limit(chances.iter(), tail);
+    let high = chances.len() - n_entries_within_limit(chances.iter().rev(), tail);
     (low >= 1 && high <= n as usize).then_some((low, high))
 }
 
 /// How many entries, taken in order, add up to no more than `limit`.
-fn entries_within<'a>(chances: impl Iterator<Item = &'a f64>, limit: f64) -> usize {
+fn n_entries_within_limit<'a>(chances: impl Iterator<Item = &'a f64>, limit: f64) -> usize {
     let sums = chances.scan(0.0, |sum, chance| {
         *sum += chance;
         Some(*sum)

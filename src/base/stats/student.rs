@@ -74,8 +74,8 @@ fn incomplete_beta_below_mean(x: f64, a: f64, b: f64) -> f64 {
 /// `1 + d1/(1 + d2/(1 + ...))` of DLMF 8.17.22.
 fn continued_fraction(x: f64, a: f64, b: f64) -> f64 {
     const MAX_ITERATIONS: u32 = 100_000;
-    const TINY: f64 = 1e-300;
-    let away_from_zero = |value: f64| if value.abs() < TINY { TINY } else { value };
+    const MIN_DENOMINATOR: f64 = 1e-300;
+    let away_from_zero = |value: f64| if value.abs() < MIN_DENOMINATOR { MIN_DENOMINATOR } else { value };
     let (mut fraction, mut upper, mut lower) = (1.0, 1.0, 0.0);
     for k in 1..MAX_ITERATIONS {
         let m = f64::from(k / 2);

@@ -39,7 +39,7 @@ pub fn pass_rates(voters: &[Voter], quorum: Ratio) -> PassRates {
     let total: u64 = voters.iter().map(|voter| voter.weight).sum();
     let (floor, ceil) = (quorum.floor_of(total), quorum.ceil_of(total));
     let mut rates = PassRates { no_quorum: 0.0, yes_quorum: 0.0, cast_quorum: 0.0 };
-    for ((yes, no), probability) in tallies(voters) {
+    for ((yes, no), probability) in tally_distribution(voters) {
         if yes > no {
             rates.no_quorum += probability;
             rates.yes_quorum += if yes >= floor { probability } else { 0.0 };
@@ -50,7 +50,7 @@ pub fn pass_rates(voters: &[Voter], quorum: Ratio) -> PassRates {
 }
 
 /// The probability of every pair of weight in favour and weight against.
-fn tallies(voters: &[Voter]) -> BTreeMap<(u64, u64), f64> {
+fn tally_distribution(voters: &[Voter]) -> BTreeMap<(u64, u64), f64> {
     let mut tallies = BTreeMap::from([((0, 0), 1.0)]);
     for voter in voters {
         let mut next = BTreeMap::new();
@@ -120,6 +120,6 @@ mod tests {
                 Facts { count: Count { yes: side(yes), no: side(no), ..Count::default() }, ..Facts::all_spoken(side(100)) };
             rule.verdict(&facts) == Verdict::Pass
         };
-        tallies(&unequal()).into_iter().filter(passed).map(|(_, probability)| probability).sum()
+        tally_distribution(&unequal()).into_iter().filter(passed).map(|(_, probability)| probability).sum()
     }
 }

@@ -41,7 +41,7 @@ where
 #[derive(Clone, Debug, Default)]
 pub struct Counting {
     votes: Vec<f64>,
-    whole: Vec<u128>,
+    rounded_votes: Vec<u128>,
 }
 
 impl Counting {
@@ -50,14 +50,14 @@ impl Counting {
     /// * `parts`: a row for each ballot with its part for each of `n` choices, 0 for none, in any unit; `powers`: what each carries.
     /// * `by_roots`: as in [`count`].
     pub fn count(&mut self, n: usize, parts: &[u32], powers: &[u64], by_roots: bool) -> &[u128] {
-        let Counting { votes, whole } = self;
+        let Counting { votes, rounded_votes } = self;
         votes.clear();
         votes.resize(n, 0.0);
         let rows = parts.chunks_exact(n.max(1)).map(|row| row.iter().copied().map(f64::from).enumerate());
         count(powers.iter().zip(rows).map(|(power, parts)| (1.0, *power as f64, parts)), by_roots, votes);
-        whole.clear();
-        whole.extend(votes.iter().map(|votes| (votes + 0.5) as u128));
-        whole
+        rounded_votes.clear();
+        rounded_votes.extend(votes.iter().map(|votes| (votes + 0.5) as u128));
+        rounded_votes
     }
 }
 

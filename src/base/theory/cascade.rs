@@ -24,9 +24,9 @@ pub fn joined_share(mean: f64, sd: f64) -> f64 {
         return if mean <= 0.0 { 1.0 } else { 0.0 };
     }
     // The course rises, so it ends at the least fixed point; near the jump it creeps.
-    const ENOUGH: usize = 10_000_000;
+    const MAX_ITERATIONS: usize = 10_000_000;
     let mut share = 0.0;
-    for _ in 0..ENOUGH {
+    for _ in 0..MAX_ITERATIONS {
         let next = math::normal_cdf((share - mean) / sd);
         if next - share < 1e-16 {
             return next;
@@ -46,7 +46,7 @@ pub fn joined_share(mean: f64, sd: f64) -> f64 {
 /// # Source
 /// Granovetter (1978) prints about 12.2 % for a mean of 25 %.
 pub fn critical_sd(mean: f64) -> f64 {
-    math::normal_pdf(super::crossing(&|z| math::normal_cdf(z) - z * math::normal_pdf(z), mean, -9.0, 9.0))
+    math::normal_pdf(super::solve_by_bisection(&|z| math::normal_cdf(z) - z * math::normal_pdf(z), mean, -9.0, 9.0))
 }
 
 #[cfg(test)]

@@ -63,10 +63,10 @@ pub fn blocks_to(alpha: f64, threshold: f64, y0: f64, stake: f64) -> Option<f64>
 /// What is left after a tick of a conviction of which half is gone in this time, below one: `alpha`, in ten million parts as the contract
 /// has them.
 pub fn keeps(half_life: Length, tick: Length) -> Ratio {
-    const PARTS: u64 = 10_000_000;
+    const DECAY_DENOMINATOR: u64 = 10_000_000;
     let ticks = half_life.0 as f64 / tick.0.max(1) as f64;
-    let keeps = (math::exp(-std::f64::consts::LN_2 / ticks.max(f64::MIN_POSITIVE)) * PARTS as f64) as u64;
-    Ratio { num: keeps.min(PARTS - 1), den: PARTS }
+    let keeps = (math::exp(-std::f64::consts::LN_2 / ticks.max(f64::MIN_POSITIVE)) * DECAY_DENOMINATOR as f64) as u64;
+    Ratio { num: keeps.min(DECAY_DENOMINATOR - 1), den: DECAY_DENOMINATOR }
 }
 
 /// Blocks in which half of a conviction without support is gone.

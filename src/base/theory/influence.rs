@@ -2,21 +2,21 @@
 
 use crate::math::fraction::Fraction;
 
-fn plus(a: &Fraction, b: &Fraction) -> Fraction {
+fn add_fractions(a: &Fraction, b: &Fraction) -> Fraction {
     Fraction::new(&a.num * &b.den + &b.num * &a.den, &a.den * &b.den).expect("no zero below")
 }
 
-fn times(a: &Fraction, b: &Fraction) -> Fraction {
+fn multiply_fractions(a: &Fraction, b: &Fraction) -> Fraction {
     Fraction::new(&a.num * &b.num, &a.den * &b.den).expect("no zero below")
 }
 
 /// The quotient; `None` if `b` is nothing.
-fn over(a: &Fraction, b: &Fraction) -> Option<Fraction> {
+fn divide_fractions(a: &Fraction, b: &Fraction) -> Option<Fraction> {
     Fraction::new(&a.num * &b.den, &a.den * &b.num)
 }
 
-fn sum<'f>(parts: impl Iterator<Item = &'f Fraction>) -> Fraction {
-    parts.fold(Fraction::whole(0_u8), |sum, part| plus(&sum, part))
+fn sum_fractions<'f>(parts: impl Iterator<Item = &'f Fraction>) -> Fraction {
+    parts.fold(Fraction::whole(0_u8), |sum, part| add_fractions(&sum, part))
 }
 
 /// The left unit eigenvector of a matrix of trust: the limit of everybody's opinion is the sum of first opinions, so weighted.
@@ -30,38 +30,38 @@ fn sum<'f>(parts: impl Iterator<Item = &'f Fraction>) -> Fraction {
 pub fn influence(trust: &[Vec<Fraction>]) -> Option<Vec<Fraction>> {
     let n = trust.len();
     let one = Fraction::whole(1_u8);
-    if n == 0 || trust.iter().any(|row| row.len() != n || sum(row.iter()) != one) {
+    if n == 0 || trust.iter().any(|row| row.len() != n || sum_fractions(row.iter()) != one) {
         return None;
     }
     // Somebody whom everybody hears in the end comes first, so that nobody who is left aside hears nobody that is left.
-    let first = (0..n).find(|&to| (0..n).all(|from| hears(trust, from, to)))?;
+    let first = (0..n).find(|&to| (0..n).all(|from| has_trust_path(trust, from, to)))?;
     let order: Vec<usize> = std::iter::once(first).chain((0..n).filter(|&member| member != first)).collect();
     let mut p: Vec<Vec<Fraction>> = order.iter().map(|&i| order.iter().map(|&j| trust[i][j].clone()).collect()).collect();
     for k in (1..n).rev() {
-        let out = sum(p[k][..k].iter());
+        let out = sum_fractions(p[k][..k].iter());
         for i in 0..k {
-            p[i][k] = over(&p[i][k], &out)?;
+            p[i][k] = divide_fractions(&p[i][k], &out)?;
             for j in 0..k {
-                p[i][j] = plus(&p[i][j], &times(&p[i][k], &p[k][j]));
+                p[i][j] = add_fractions(&p[i][j], &multiply_fractions(&p[i][k], &p[k][j]));
             }
         }
     }
     let mut share = vec![one];
     while share.len() < n {
         let k = share.len();
-        let parts: Vec<Fraction> = share.iter().zip(&p).map(|(share, row)| times(share, &row[k])).collect();
-        share.push(sum(parts.iter()));
+        let parts: Vec<Fraction> = share.iter().zip(&p).map(|(share, row)| multiply_fractions(share, &row[k])).collect();
+        share.push(sum_fractions(parts.iter()));
     }
-    let all = sum(share.iter());
+    let all = sum_fractions(share.iter());
     let mut influence = vec![Fraction::whole(0_u8); n];
     for (place, &member) in order.iter().enumerate() {
-        influence[member] = over(&share[place], &all)?;
+        influence[member] = divide_fractions(&share[place], &all)?;
     }
     Some(influence)
 }
 
 /// Whether word gets from `to` to `from` in the end.
-fn hears(trust: &[Vec<Fraction>], from: usize, to: usize) -> bool {
+fn has_trust_path(trust: &[Vec<Fraction>], from: usize, to: usize) -> bool {
     let mut reached = vec![false; trust.len()];
     let mut at = vec![from];
     reached[from] = true;

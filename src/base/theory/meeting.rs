@@ -68,10 +68,10 @@ impl Meetings {
 ///
 /// The iteration shrinks its error by `load |z| < 1` each time. Roots come in conjugate pairs, so imaginary parts cancel.
 fn real_part_at_root(load: f64, turn: f64) -> f64 {
-    const ENOUGH: usize = 10_000;
+    const MAX_ITERATIONS: usize = 10_000;
     let angle = std::f64::consts::TAU * turn;
     let (mut re, mut im) = (0.0, 0.0);
-    for _ in 0..ENOUGH {
+    for _ in 0..MAX_ITERATIONS {
         let size = math::exp(load * (re - 1.0));
         let direction = angle + load * im;
         let (next_re, next_im) = (size * math::cos(direction), size * math::sin(direction));

@@ -23,7 +23,7 @@ pub mod sortition;
 pub mod volunteers;
 
 /// Where a function that rises from `low` to `high` is `level`, to the last bit.
-fn crossing(f: &impl Fn(f64) -> f64, level: f64, mut low: f64, mut high: f64) -> f64 {
+fn solve_by_bisection(f: &impl Fn(f64) -> f64, level: f64, mut low: f64, mut high: f64) -> f64 {
     for _ in 0..200 {
         let middle = 0.5 * (low + high);
         if f(middle) < level { low = middle } else { high = middle }

@@ -28,10 +28,10 @@ pub fn bounded_confidence(opinions: &[BigInt], reach: &BigInt, unit: &BigInt, li
     let (mut opinions, mut reach, mut unit) = (opinions.to_vec(), reach.clone(), unit.clone());
     opinions.sort();
     for steps in 0..=limit {
-        let (moved, common) = step(&opinions, &reach);
+        let (moved, common) = next_opinions(&opinions, &reach);
         let still = opinions.iter().zip(&moved).all(|(before, after)| before * &common == *after);
         if still {
-            return Some(ended(&opinions, &unit, steps));
+            return Some(to_equilibrium(&opinions, &unit, steps));
         }
         (opinions, reach, unit) = (moved, reach * &common, unit * common);
     }
@@ -39,7 +39,7 @@ pub fn bounded_confidence(opinions: &[BigInt], reach: &BigInt, unit: &BigInt, li
 }
 
 /// Everybody's next opinion in a finer unit, and how many of it make the old one. Order is kept, so neighbours are a range.
-fn step(opinions: &[BigInt], reach: &BigInt) -> (Vec<BigInt>, BigInt) {
+fn next_opinions(opinions: &[BigInt], reach: &BigInt) -> (Vec<BigInt>, BigInt) {
     let near = |of: &BigInt| {
         let from = opinions.partition_point(|other| of - other > *reach);
         let to = opinions.partition_point(|other| other - of <= *reach);
@@ -59,14 +59,14 @@ fn step(opinions: &[BigInt], reach: &BigInt) -> (Vec<BigInt>, BigInt) {
     (ranges.iter().map(mean).collect(), common)
 }
 
-fn ended(opinions: &[BigInt], unit: &BigInt, steps: usize) -> Equilibrium {
+fn to_equilibrium(opinions: &[BigInt], unit: &BigInt, steps: usize) -> Equilibrium {
     let clusters = opinions.chunk_by(|a, b| a == b);
-    let (positions, sizes) = clusters.map(|cluster| (quotient(&cluster[0], unit), cluster.len())).unzip();
+    let (positions, sizes) = clusters.map(|cluster| (float_quotient(&cluster[0], unit), cluster.len())).unzip();
     Equilibrium { positions, sizes, steps }
 }
 
 /// The float next to a quotient of whole numbers of any size.
-fn quotient(num: &BigInt, den: &BigInt) -> f64 {
+fn float_quotient(num: &BigInt, den: &BigInt) -> f64 {
     let size =
         crate::math::fraction::Fraction::new(num.magnitude().clone(), den.magnitude().clone()).map_or(0.0, |exact| exact.value());
     if *num < BigInt::ZERO { -size } else { size }

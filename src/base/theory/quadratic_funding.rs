@@ -83,9 +83,9 @@ pub fn bounded(roots: &[f64], m: f64, matches: &mut [f64]) {
 /// Matches of a round in whole units of money. Kept for its buffers.
 #[derive(Clone, Debug, Default)]
 pub struct Matching {
-    roots: Vec<f64>,
-    matches: Vec<f64>,
-    whole: Vec<u64>,
+    gift_square_roots: Vec<f64>,
+    matched_amounts: Vec<f64>,
+    rounded_matches: Vec<u64>,
 }
 
 impl Matching {
@@ -93,23 +93,23 @@ impl Matching {
     ///
     /// * `gifts`: a row of `n` for each giver, in units of money. `bound`: scale of the pairwise bound; `None` for none.
     pub fn whole(&mut self, gifts: &[u64], n: usize, bound: Option<u64>, pool: u64) -> &[u64] {
-        let Matching { roots, matches, whole } = self;
-        roots.clear();
-        roots.extend(gifts.iter().map(|gift| math::sqrt(*gift as f64)));
-        matches.clear();
-        matches.resize(n, 0.0);
+        let Matching { gift_square_roots, matched_amounts, rounded_matches } = self;
+        gift_square_roots.clear();
+        gift_square_roots.extend(gifts.iter().map(|gift| math::sqrt(*gift as f64)));
+        matched_amounts.clear();
+        matched_amounts.resize(n, 0.0);
         if let Some(bound) = bound {
-            bounded(roots, bound as f64, matches);
+            bounded(gift_square_roots, bound as f64, matched_amounts);
         } else {
-            for (at, matched) in matches.iter_mut().enumerate() {
+            for (at, matched) in matched_amounts.iter_mut().enumerate() {
                 let given: u64 = gifts.iter().skip(at).step_by(n).sum();
-                *matched = ideal(roots.iter().skip(at).step_by(n).copied()) - given as f64;
+                *matched = ideal(gift_square_roots.iter().skip(at).step_by(n).copied()) - given as f64;
             }
         }
-        let scale = scale(matches.iter().sum(), pool as f64);
-        whole.clear();
-        whole.extend(matches.iter().map(|matched| (matched * scale).max(0.0) as u64));
-        whole
+        let scale = scale(matched_amounts.iter().sum(), pool as f64);
+        rounded_matches.clear();
+        rounded_matches.extend(matched_amounts.iter().map(|matched| (matched * scale).max(0.0) as u64));
+        rounded_matches
     }
 }
 
@@ -118,24 +118,24 @@ impl Matching {
 /// # Source
 /// gitcoinco/quadratic-funding @a04c99e2, `clr.py`.
 pub fn gitcoin(grants: &[Gifts], threshold: f64, pool: f64) -> Vec<f64> {
-    let together = agreement(grants);
+    let together = pairwise_overlap(grants);
     let share =
         |pair: (u32, u32), root: f64| if together[&pair] > 0.0 { root * (threshold + 1.0) / together[&pair] } else { 0.0 };
-    let matched: Vec<f64> = grants.iter().map(|gifts| pairs(gifts).map(|(pair, root)| share(pair, root)).sum()).collect();
+    let matched: Vec<f64> = grants.iter().map(|gifts| donor_pairs(gifts).map(|(pair, root)| share(pair, root)).sum()).collect();
     let scale = scale(matched.iter().sum(), pool);
     matched.into_iter().map(|matched| matched * scale).collect()
 }
 
 /// By pair: the sum over projects of the root of the product of their gifts.
-fn agreement(projects: &[Gifts]) -> BTreeMap<(u32, u32), f64> {
+fn pairwise_overlap(projects: &[Gifts]) -> BTreeMap<(u32, u32), f64> {
     let mut together = BTreeMap::new();
-    for (pair, root) in projects.iter().flat_map(pairs) {
+    for (pair, root) in projects.iter().flat_map(donor_pairs) {
         *together.entry(pair).or_insert(0.0) += root;
     }
     together
 }
 
 /// Every pair of givers, the lower first, with the root of the product of their gifts.
-fn pairs(gifts: &Gifts) -> impl Iterator<Item = ((u32, u32), f64)> {
+fn donor_pairs(gifts: &Gifts) -> impl Iterator<Item = ((u32, u32), f64)> {
     gifts.iter().flat_map(move |(&a, x)| gifts.range(a + 1..).map(move |(&b, y)| ((a, b), math::sqrt(x * y))))
 }

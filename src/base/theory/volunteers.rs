@@ -1,6 +1,6 @@
 //! Games in which one or a few must act: volunteers, pivotal voters, inspectors.
 
-use super::{binomial, crossing};
+use super::{binomial, solve_by_bisection};
 use crate::math;
 
 /// Somebody should act for all, and each would rather leave it to others.
@@ -57,8 +57,8 @@ pub fn threshold_volunteers(n: u32, needed: u32, cost_over_benefit: f64) -> Thre
         gap if gap.abs() < 1e-12 => Vec::from_iter((0.0 < peak && peak < 1.0).then_some(peak)),
         gap if gap < 0.0 => Vec::new(),
         _ => {
-            let below = (peak > 0.0).then(|| crossing(&pivot, cost_over_benefit, 0.0, peak));
-            let above = (peak < 1.0).then(|| crossing(&pivot, cost_over_benefit, 1.0, peak));
+            let below = (peak > 0.0).then(|| solve_by_bisection(&pivot, cost_over_benefit, 0.0, peak));
+            let above = (peak < 1.0).then(|| solve_by_bisection(&pivot, cost_over_benefit, 1.0, peak));
             below.into_iter().chain(above).collect()
         }
     };

@@ -68,7 +68,7 @@ macro_rules! fixed_point {
         impl<'de> Deserialize<'de> for $unit {
             fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
                 let number = deserializer.deserialize_any(AnyNumber($expected))?;
-                let parts = scaled(number, $decimals);
+                let parts = to_scaled_integer(number, $decimals);
                 parts.map($unit).ok_or_else(|| D::Error::custom(format!("expected {}, found {number}", $expected)))
             }
         }
@@ -92,15 +92,15 @@ pub struct Seed(pub u64);
 
 impl<'de> Deserialize<'de> for Seed {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        const EXPECTED: &str = "a seed between 0 and 18446744073709551615";
-        deserializer.deserialize_any(ScalarVisitor(EXPECTED, |found| {
+        const EXPECTED_SEED: &str = "a seed between 0 and 18446744073709551615";
+        deserializer.deserialize_any(ScalarVisitor(EXPECTED_SEED, |found| {
             let seed = match found {
                 Unexpected::Signed(seed) => u64::try_from(seed).map_err(|_| seed.to_string()),
                 Unexpected::Unsigned(seed) => Ok(seed),
                 Unexpected::Str(seed) => seed.parse().map_err(|_| format!("`{seed}`")),
                 _ => return None,
             };
-            Some(seed.map(Seed).map_err(|found| Error::custom(format!("expected {EXPECTED}, found {found}"))))
+            Some(seed.map(Seed).map_err(|found| Error::custom(format!("expected {EXPECTED_SEED}, found {found}"))))
         }))
     }
 }
@@ -134,11 +134,11 @@ impl Visitor<'_> for AnyNumber {
 }
 
 /// Integers up to here are exact as floats.
-const EXACT: f64 = 9_007_199_254_740_992.0;
+const MAX_EXACT_INTEGER: f64 = 9_007_199_254_740_992.0;
 
 /// Writes a whole number as an integer, any other as a float.
 pub fn write_number<S: Serializer>(number: f64, serializer: S) -> Result<S::Ok, S::Error> {
-    if number.trunc().total_cmp(&number).is_eq() && number.abs() < EXACT {
+    if number.trunc().total_cmp(&number).is_eq() && number.abs() < MAX_EXACT_INTEGER {
         serializer.serialize_i64(number as i64)
     } else {
         serializer.serialize_f64(number)
@@ -146,7 +146,7 @@ pub fn write_number<S: Serializer>(number: f64, serializer: S) -> Result<S::Ok, 
 }
 
 /// `number * 10^decimals` if that is a whole number of at least 0, judged by the digits that a person would write.
-fn scaled(number: f64, decimals: usize) -> Option<u64> {
+fn to_scaled_integer(number: f64, decimals: usize) -> Option<u64> {
     let text = format!("{number}");
     let (whole, fraction) = text.split_once('.').unwrap_or((&text, ""));
     (fraction.len() <= decimals).then(|| format!("{whole}{fraction:0<decimals$}").parse().ok()).flatten()
@@ -167,7 +167,7 @@ mod tests {
     fn money_keeps_two_decimals_and_refuses_a_third() {
         let rows = [(0.0, Some(0)), (0.29, Some(29)), (2_000.0, Some(200_000)), (0.125, None), (-1.0, None), (f64::NAN, None)];
         for (major, hundredths) in rows {
-            assert_eq!(scaled(major, 2), hundredths, "{major}");
+            assert_eq!(to_scaled_integer(major, 2), hundredths, "{major}");
         }
     }
 }

@@ -80,12 +80,12 @@ fn parse_factor(found: Unexpected) -> Parsed<Factor> {
 /// The exact value of `25%`, `0.25`, `2/3` or `1`.
 pub fn ratio_of(text: &str) -> Option<Ratio> {
     if let Some(percent) = text.strip_suffix('%') {
-        let percent = decimal(percent.trim())?;
+        let percent = parse_decimal(percent.trim())?;
         return Ratio::new(percent.num, percent.den.checked_mul(100)?);
     }
     match text.split_once('/') {
         Some((num, den)) => Ratio::new(num.trim().parse().ok()?, den.trim().parse().ok()?),
-        None => decimal(text.trim()),
+        None => parse_decimal(text.trim()),
     }
 }
 
@@ -93,7 +93,7 @@ pub fn ratio_of(text: &str) -> Option<Ratio> {
 const DECIMAL_PLACES: usize = 18;
 
 /// The exact value of a decimal number of at least 0, to its 18th place after the point.
-pub(super) fn decimal(text: &str) -> Option<Ratio> {
+pub(super) fn parse_decimal(text: &str) -> Option<Ratio> {
     let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
     let digits = |part: &str| part.bytes().all(|byte| byte.is_ascii_digit());
     if whole.is_empty() || !digits(whole) || !digits(fraction) {

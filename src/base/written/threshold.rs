@@ -27,7 +27,7 @@ impl Ratio {
             return None;
         }
         // Neighbours p/q < a/b satisfy a q - b p = 1; the nearest one has the largest b.
-        let least = self.den - inverse(self.num, self.den)?;
+        let least = self.den - modular_inverse(self.num, self.den)?;
         let den = least + (u64::MAX - least) / self.den * self.den;
         let num = (u128::from(den) * u128::from(self.num) + 1) / u128::from(self.den);
         Some(Ratio { num: u64::try_from(num).ok()?, den })
@@ -38,14 +38,14 @@ impl Ratio {
         if self.den <= MAX_DENOMINATOR {
             return None;
         }
-        let den = inverse(self.num, self.den)?;
+        let den = modular_inverse(self.num, self.den)?;
         let num = (u128::from(self.num) * u128::from(den) - 1) / u128::from(self.den);
         Some(Ratio { num: u64::try_from(num).ok()?, den }).filter(|share| share.strict() == Some(self))
     }
 }
 
 /// Returns the inverse of `number` modulo `modulus`, by the extended Euclidean algorithm.
-fn inverse(number: u64, modulus: u64) -> Option<u64> {
+fn modular_inverse(number: u64, modulus: u64) -> Option<u64> {
     let (mut rests, mut factors) = ([i128::from(modulus), i128::from(number)], [0, 1]);
     while rests[1] != 0 {
         let times = rests[0] / rests[1];

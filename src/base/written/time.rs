@@ -5,7 +5,7 @@
 
 use super::number::{NonNegative, write_number};
 use super::scalar::{Parsed, ScalarVisitor};
-use super::share::decimal;
+use super::share::parse_decimal;
 use crate::units::{Clock, DAY_MS, Ticks};
 use serde::de::{Deserialize, Deserializer, Error, Unexpected};
 use serde::ser::{Serialize, Serializer};
@@ -48,7 +48,7 @@ impl Length {
     pub fn parse(text: &str) -> Option<Length> {
         let text = text.trim();
         let (number, unit) = text.split_at(text.find(|letter: char| !letter.is_ascii_digit() && !"._".contains(letter))?);
-        let number = decimal(&number.replace('_', ""))?;
+        let number = parse_decimal(&number.replace('_', ""))?;
         let product = u128::from(number.num) * u128::from(unit_ms(unit.trim())?);
         let whole = product.is_multiple_of(u128::from(number.den));
         whole.then(|| u64::try_from(product / u128::from(number.den)).ok()).flatten().map(Length)
@@ -135,8 +135,8 @@ impl Rate {
 
 /// Returns whether a word changes the number before it.
 fn is_multiplier(word: &str) -> bool {
-    const WORDS: &str = "dozen doz dz pair couple score hundred thousand lakh crore million billion k m mn mio bn half halve third quarter percent";
-    WORDS.split(' ').any(|known| known == word.to_lowercase().trim_end_matches('s'))
+    const MULTIPLIER_WORDS: &str = "dozen doz dz pair couple score hundred thousand lakh crore million billion k m mn mio bn half halve third quarter percent";
+    MULTIPLIER_WORDS.split(' ').any(|known| known == word.to_lowercase().trim_end_matches('s'))
 }
 
 impl fmt::Display for Rate {

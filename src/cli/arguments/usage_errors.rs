@@ -4,7 +4,7 @@ use crate::cli::Failure;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 
 /// Commands, with other names that users may try.
-const SYNONYMS: [(&str, &str); 8] = [
+const COMMAND_SYNONYMS: [(&str, &str); 8] = [
     ("run", "simulate sim start exec execute go"),
     ("new", "init create example list"),
     ("check", "lint test"),
@@ -55,7 +55,7 @@ pub fn failure(error: &clap::Error, verb: Option<&str>) -> Failure {
 /// Reports a first word that is no command: it may be a file, or another program's name for a command.
 fn unknown_command(word: &str) -> Failure {
     let called = word.to_lowercase();
-    let hint = match SYNONYMS.iter().find(|(_, others)| others.split(' ').any(|other| other == called)) {
+    let hint = match COMMAND_SYNONYMS.iter().find(|(_, others)| others.split(' ').any(|other| other == called)) {
         _ if word.ends_with(".toml") => format!("`folkmoot run {word}` runs a scenario, `folkmoot sweep {word}` an experiment"),
         Some((verb, _)) => format!("`folkmoot {verb}` does that"),
         None => {

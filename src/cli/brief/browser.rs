@@ -15,7 +15,7 @@ use std::time::Duration;
 pub const BROWSER_VARIABLE: &str = "FOLKMOOT_BROWSER";
 
 /// Gives the time limit of one call of the browser, in seconds.
-const TIMEOUT_VARIABLE: &str = "FOLKMOOT_BROWSER_TIMEOUT";
+const TIMEOUT_ENV_VAR: &str = "FOLKMOOT_BROWSER_TIMEOUT";
 
 const DEFAULT_TIMEOUT: Duration = Duration::from_secs(30);
 
@@ -42,7 +42,7 @@ pub enum BrowserError {
     #[error("failed ({0})")]
     Failed(ExitStatus),
     /// It was killed after this time.
-    #[error("did not finish within {} s ({TIMEOUT_VARIABLE} sets the limit)", .0.as_secs_f64())]
+    #[error("did not finish within {} s ({TIMEOUT_ENV_VAR} sets the limit)", .0.as_secs_f64())]
     TimedOut(Duration),
     /// It ended without an error and without writing the file.
     #[error("wrote no file")]
@@ -58,10 +58,10 @@ impl Browsers {
     /// # Errors
     /// When the time limit is not a positive number.
     pub fn from_environment() -> Result<Browsers, Failure> {
-        let timeout = environment_variable(TIMEOUT_VARIABLE).map_or(Ok(DEFAULT_TIMEOUT), |text| {
+        let timeout = environment_variable(TIMEOUT_ENV_VAR).map_or(Ok(DEFAULT_TIMEOUT), |text| {
             let text = text.to_string_lossy();
             let wrong =
-                |_| Failure::wrong(TIMEOUT_VARIABLE, &format!("`{text}`"), "seconds above 0", "write a number such as `30`");
+                |_| Failure::wrong(TIMEOUT_ENV_VAR, &format!("`{text}`"), "seconds above 0", "write a number such as `30`");
             crate::cli::run_options::parse_seconds(&text).map_err(wrong)
         })?;
         let chosen = environment_variable(BROWSER_VARIABLE);
@@ -93,7 +93,7 @@ impl Browsers {
                 Ok(None) => std::thread::sleep(Duration::from_millis(10)),
             }
         };
-        kill(&mut child);
+        kill_process_tree(&mut child);
         Err(fault)
     }
 }
@@ -133,7 +133,7 @@ fn is_root() -> bool {
 }
 
 /// Kills a browser and, on Unix, the processes that it started. An error means that it has ended already.
-fn kill(child: &mut Child) {
+fn kill_process_tree(child: &mut Child) {
     #[cfg(unix)]
     let _ = rustix::process::kill_process_group(rustix::process::Pid::from_child(child), rustix::process::Signal::KILL);
     let _ = child.kill();

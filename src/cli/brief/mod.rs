@@ -61,7 +61,7 @@ pub struct Args {
     /// Add supporting detail: every figure with its interval, every assumption, the details that a paper must report, and the
     /// individual runs in trials.csv
     #[arg(long = "for", value_name = "WHOM")]
-    readers: Option<Readers>,
+    readers: Option<Audience>,
     /// Random seed [default: the first scenario's seed]
     #[arg(long, value_name = "S")]
     seed: Option<u64>,
@@ -75,8 +75,8 @@ pub struct Args {
 
 /// Who reads the page, beside those who decide.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
-enum Readers {
-    /// Readers who want to check the results.
+enum Audience {
+    /// Audience who want to check the results.
     Researchers,
 }
 
@@ -94,13 +94,13 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let trials = args.trials.unwrap_or(if args.quick { 200 } else { 1000 });
     let options = PageOptions {
         names: variants.iter().map(Variant::title).collect(),
-        changes: variants.iter().map(|variant| variant.changed(&variants[0])).collect(),
+        changes: variants.iter().map(|variant| variant.describe_changes(&variants[0])).collect(),
         for_researchers: args.readers.is_some(),
         command: reproducing_command(args, trials, variants[0].scenario.seed),
     };
     let compute =
         |request: &BriefRequest, progress: &mut dyn FnMut(usize)| BriefReport::compute(request, &options, &STOP, progress);
-    let report = simulate(&variants, trials, if args.quick { 0 } else { SCREENING_RUNS }, args.threads, compute)?;
+    let report = run_with_progress(&variants, trials, if args.quick { 0 } else { SCREENING_RUNS }, args.threads, compute)?;
     let page = &report.page;
     let summary = format!("{}\n{}", page.finding, format!("{} {}", page.price, page.condition).trim());
     let output = Output::from_text(format!("{}\n", summary.trim_end())).file("brief.html", html(page).into_bytes());
@@ -118,7 +118,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
 }
 
 /// Calls `compute` with a request for the variants and with a progress bar.
-fn simulate<T>(
+fn run_with_progress<T>(
     variants: &[Variant],
     trials: u64,
     screened: u64,
@@ -126,7 +126,7 @@ fn simulate<T>(
     compute: impl FnOnce(&BriefRequest, &mut dyn FnMut(usize)) -> Result<Option<T>, Error>,
 ) -> Result<T, Failure> {
     let scenarios: Vec<_> = variants.iter().map(|variant| variant.scenario.clone()).collect();
-    let numbers = variants.iter().map(Variant::numbers).collect::<Result<Vec<_>, _>>()?;
+    let numbers = variants.iter().map(Variant::numeric_parameters).collect::<Result<Vec<_>, _>>()?;
     let (screened, threads) = (screened.min(trials), run_options::thread_count(threads));
     let request = BriefRequest { scenarios: &scenarios, numbers: &numbers, trials, screened, threads };
     run_options::install_handlers();
@@ -144,7 +144,7 @@ pub fn assumptions(
     out: Option<&Path>,
 ) -> Result<ExitCode, Failure> {
     let names: Vec<String> = variants.iter().map(Variant::title).collect();
-    let report = simulate(variants, trials, SCREENING_RUNS, threads, |request, progress| {
+    let report = run_with_progress(variants, trials, SCREENING_RUNS, threads, |request, progress| {
         Ok(brief(request, &STOP, progress)?.map(|results| AssumptionsReport::new(request, &names, &results)))
     })?;
     let output = Output::from_text(format!("{}\n\n{}", report.summary, aligned_table(&report.table)));

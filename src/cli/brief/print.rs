@@ -15,7 +15,7 @@ use std::path::{Path, PathBuf};
 pub const PRINTED_FILES: [&str; 2] = ["brief.pdf", "brief.png"];
 
 /// URL fragments that select ever smaller type in the style sheet. With the last one the page flows over as many sheets as it needs.
-const DENSITIES: [&str; 4] = ["", "#dense", "#denser", "#flowing"];
+const DENSITY_FRAGMENTS: [&str; 4] = ["", "#dense", "#denser", "#flowing"];
 
 /// A sheet of A4 on a screen, in pixels.
 const A4_PIXELS: [usize; 2] = [794, 1123];
@@ -23,9 +23,9 @@ const A4_PIXELS: [usize; 2] = [794, 1123];
 /// One browser and the page that it is to print.
 struct PrintJob<'a> {
     browsers: &'a Browsers,
-    program: &'a Path,
+    browser_path: &'a Path,
     /// Absolute path of the page.
-    page: &'a Path,
+    page_path: &'a Path,
 }
 
 /// A printed PDF, and the fragment with which the page fitted.
@@ -43,9 +43,9 @@ pub fn print(browsers: &Browsers, page: &Path, sheets: usize) -> Result<(), Fail
     let absolute = if cfg!(windows) { std::path::absolute(page) } else { page.canonicalize() };
     let absolute = absolute.map_err(Error::io("find", page))?;
     let mut best: Option<(Pdf, Option<Vec<u8>>)> = None;
-    for program in &browsers.programs {
-        let job = PrintJob { browsers, program, page: &absolute };
-        let (what, fault) = match job.pdf(sheets).map(|pdf| (job.png(&pdf), pdf)) {
+    for browser_path in &browsers.programs {
+        let job = PrintJob { browsers, browser_path, page_path: &absolute };
+        let (what, fault) = match job.print_pdf(sheets).map(|pdf| (job.render_png(&pdf), pdf)) {
             Ok((Ok(png), pdf)) => {
                 best = Some((pdf, Some(png)));
                 break;
@@ -60,7 +60,7 @@ pub fn print(browsers: &Browsers, page: &Path, sheets: usize) -> Result<(), Fail
         if matches!(fault, BrowserError::Interrupted) {
             return Err(Failure::interrupted("interrupted; the page is written, but not printed"));
         } else if browsers.is_chosen || !is_missing {
-            messages::say(&format!("warning: no {what} from `{}`, which {fault}", program.display()));
+            messages::say(&format!("warning: no {what} from `{}`, which {fault}", browser_path.display()));
         }
     }
     let Some((pdf, png)) = best else {
@@ -69,7 +69,7 @@ pub fn print(browsers: &Browsers, page: &Path, sheets: usize) -> Result<(), Fail
         ));
         return Ok(());
     };
-    if pdf.density == DENSITIES[3] {
+    if pdf.density == DENSITY_FRAGMENTS[3] {
         messages::say("the page takes two sheets: fewer rule sets, or shorter titles, may fit on one");
     }
     let also = if png.is_some() { " and .png" } else { "" };
@@ -80,9 +80,9 @@ pub fn print(browsers: &Browsers, page: &Path, sheets: usize) -> Result<(), Fail
 }
 
 impl PrintJob<'_> {
-    fn pdf(&self, sheets: usize) -> Result<Pdf, BrowserError> {
+    fn print_pdf(&self, sheets: usize) -> Result<Pdf, BrowserError> {
         let mut pdf = Pdf { bytes: Vec::new(), density: "" };
-        for density in DENSITIES {
+        for density in DENSITY_FRAGMENTS {
             pdf = Pdf { bytes: self.run_browser(&["--no-pdf-header-footer"], ("--print-to-pdf=", "pdf"), density)?, density };
             if count_sheets(&pdf.bytes).is_none_or(|found| found <= sheets) {
                 break;
@@ -91,9 +91,9 @@ impl PrintJob<'_> {
         Ok(pdf)
     }
 
-    fn png(&self, pdf: &Pdf) -> Result<Vec<u8>, BrowserError> {
+    fn render_png(&self, pdf: &Pdf) -> Result<Vec<u8>, BrowserError> {
         // The picture shows all sheets of a page that flows.
-        let sheets = count_sheets(&pdf.bytes).filter(|_| pdf.density == DENSITIES[3]).unwrap_or(1);
+        let sheets = count_sheets(&pdf.bytes).filter(|_| pdf.density == DENSITY_FRAGMENTS[3]).unwrap_or(1);
         let size = format!("--window-size={},{}", A4_PIXELS[0], A4_PIXELS[1].saturating_mul(sheets));
         self.run_browser(&[&size, "--force-device-scale-factor=2"], ("--screenshot=", "png"), pdf.density)
     }
@@ -101,13 +101,13 @@ impl PrintJob<'_> {
     /// Calls the browser once and returns the file that it wrote. `output` is the flag that names the file, and its extension.
     fn run_browser(&self, flags: &[&str], output: (&str, &str), density: &str) -> Result<Vec<u8>, BrowserError> {
         // Beside the page, because a browser in a snap or a container has a temporary folder of its own.
-        let file: PathBuf = self.page.with_file_name(format!(".brief-{}.{}", std::process::id(), output.1));
+        let file: PathBuf = self.page_path.with_file_name(format!(".brief-{}.{}", std::process::id(), output.1));
         let mut target = OsString::from(output.0);
         target.push(&file);
-        let url = file_url(self.page.as_os_str().as_encoded_bytes(), cfg!(windows)) + density;
+        let url = file_url(self.page_path.as_os_str().as_encoded_bytes(), cfg!(windows)) + density;
         let args: Vec<OsString> = flags.iter().map(OsString::from).chain([target, url.into()]).collect();
         let _ = fs::remove_file(&file);
-        let written = self.browsers.run(self.program, &args).map(|()| fs::read(&file).unwrap_or_default());
+        let written = self.browsers.run(self.browser_path, &args).map(|()| fs::read(&file).unwrap_or_default());
         let _ = fs::remove_file(&file);
         written.and_then(|bytes| if bytes.is_empty() { Err(BrowserError::NoOutput) } else { Ok(bytes) })
     }

@@ -11,22 +11,22 @@ use crate::report::CompareReport;
 use crate::story::outcome_word;
 
 const CONTRASTS: &str = "contrasts.csv";
-const CHANGES: &str = "changes.csv";
+const CHANGES_FILE: &str = "changes.csv";
 
 /// The tables, which no other comparison replaces unasked.
-pub const TABLES: [&str; 2] = [CONTRASTS, CHANGES];
+pub const TABLES: [&str; 2] = [CONTRASTS, CHANGES_FILE];
 
 /// Adds tables and pictures.
 pub fn attach_files<'r>(output: Output<'r>, report: &'r CompareReport, command: &'r str) -> Output<'r> {
     let names: Vec<&str> = report.variants.iter().map(|variant| variant.label.as_str()).collect();
-    let output = output.file(CONTRASTS, contrasts(&report.comparison, &names)).file(CHANGES, changes_table(report));
+    let output = output.file(CONTRASTS, contrasts(&report.comparison, &names)).file(CHANGES_FILE, changes_table(report));
     let stems = stems("contrasts", report.comparison.pairs.iter().map(|pair| report.labels(pair).to_vec()));
     let plots = report.comparison.pairs.iter().zip(stems);
     plots.fold(output, |output, (pair, stem)| output.picture(&stem, contrast_plot(report, pair, command)))
 }
 
 /// The most differences that fit in a plot.
-const MAX_DRAWN: usize = 30;
+const MAX_PLOTTED_DIFFERENCES: usize = 30;
 
 /// The metrics that the title of a plot may name, by priority.
 const HEADLINE_METRICS: [&str; 4] = ["money_diverted", "delay_median_days", "good_blocked_share", "survived"];
@@ -72,9 +72,9 @@ fn contrast_plot<'t>(report: &'t CompareReport, pair: &Pair, command: &'t str) -
     let mut rows: Vec<Effect> = pair.contrasts.iter().filter_map(effect).collect();
     let size = |effect: &Effect| effect.difference.abs() / effect.spread;
     rows.sort_by(|one, other| size(other).total_cmp(&size(one)));
-    let left_out = rows.len().saturating_sub(MAX_DRAWN);
+    let left_out = rows.len().saturating_sub(MAX_PLOTTED_DIFFERENCES);
     let left_out = if left_out > 0 { format!(" {left_out} smaller differences stand in {CONTRASTS}.") } else { String::new() };
-    rows.truncate(MAX_DRAWN);
+    rows.truncate(MAX_PLOTTED_DIFFERENCES);
     let title = format!("From \u{2018}{a}\u{2019} to \u{2018}{b}\u{2019}: {}", headline_differences(report, pair));
     let runs = format!("{} runs of each under the same dice, seed {}", report.replicates, report.variants[0].scenario.seed);
     let note = format!("{runs}; {} of {} proposals had another fate.{left_out}", pair.changes.changed, pair.changes.matched);

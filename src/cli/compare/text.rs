@@ -10,7 +10,7 @@ use crate::story::words;
 use folkmoot_base::format;
 
 /// Kinds of change that are listed one by one.
-const MAX_CHANGES: usize = 6;
+const MAX_LISTED_CHANGES: usize = 6;
 
 /// Renders the report, with `all` metrics or those that differ most.
 pub fn render(report: &CompareReport, all: bool) -> String {
@@ -19,7 +19,7 @@ pub fn render(report: &CompareReport, all: bool) -> String {
     let mut text: String =
         report.comparison.pairs.iter().map(|pair| wrapped(&verdict::describe_verdict(report, pair), "") + "\n").collect();
     for (letter, variant) in ('A'..).zip(report.variants) {
-        text += &format!("{letter}  {}: {}\n", variant.label, variant.run(n));
+        text += &format!("{letter}  {}: {}\n", variant.label, variant.run_command(n));
     }
     text += &format!(
         "\n{} of {days} each, with common random numbers, seed {}.\n\
@@ -34,7 +34,7 @@ pub fn render(report: &CompareReport, all: bool) -> String {
         text += &pair_section(report, pair, all);
     }
     if report.variants.len() > 2 {
-        text += &best_shares(report, all);
+        text += &render_best_run_shares(report, all);
     }
     text
 }
@@ -67,10 +67,10 @@ fn pair_section(report: &CompareReport, pair: &Pair, all: bool) -> String {
     if let Some(ids) = report.ids_where(pair, |contrast| contrast.paired.is_none()) {
         text += &wrapped(&format!("Not compared, because no run has a value under both rule sets: {ids}."), "");
     }
-    if let Some(warning) = report.warning(pair) {
+    if let Some(warning) = report.partial_warning(pair) {
         text += &wrapped(&format!("warning: {warning}"), "");
     }
-    text + &changed_outcomes(report, pair)
+    text + &render_changed_outcomes(report, pair)
 }
 
 fn contrast_row(report: &CompareReport, pair: &Pair, contrast: &Contrast) -> [String; 8] {
@@ -88,7 +88,7 @@ fn contrast_row(report: &CompareReport, pair: &Pair, contrast: &Contrast) -> [St
 }
 
 /// In what share of runs each is best, where there are more than two.
-fn best_shares(report: &CompareReport, all: bool) -> String {
+fn render_best_run_shares(report: &CompareReport, all: bool) -> String {
     let head = ["metric".to_owned(), (0..report.variants.len()).map(|which| format!("{:<6}", letter(which))).collect()];
     let listed = report.comparison.standings.iter().filter(|standing| all || standing.metric.is_headline);
     let rows = listed.filter(|standing| !standing.best.is_empty()).map(|standing| {
@@ -98,7 +98,7 @@ fn best_shares(report: &CompareReport, all: bool) -> String {
     format!("\nShare of runs in which each rule set is best\n\n{}", aligned_table(std::iter::once(head).chain(rows)))
 }
 
-fn changed_outcomes(report: &CompareReport, pair: &Pair) -> String {
+fn render_changed_outcomes(report: &CompareReport, pair: &Pair) -> String {
     let changes = &pair.changes;
     let [a, b] = pair.of.map(letter);
     let ([one, other], both, changed) = (changes.submitted, changes.matched, changes.changed);
@@ -106,12 +106,12 @@ fn changed_outcomes(report: &CompareReport, pair: &Pair) -> String {
         "\n{one} proposals were submitted in {a}, {other} in {b}, {both} of them in both. The outcome of {changed} changed.\n"
     );
     let kinds = changes.kinds();
-    for change in kinds.iter().take(MAX_CHANGES) {
+    for change in kinds.iter().take(MAX_LISTED_CHANGES) {
         text += &describe_change(change, pair.of.map(|which| &report.variants[which]), [a, b]);
     }
-    let rest: u64 = kinds.iter().skip(MAX_CHANGES).map(|change| change.n).sum();
+    let rest: u64 = kinds.iter().skip(MAX_LISTED_CHANGES).map(|change| change.n).sum();
     if rest > 0 {
-        text += &format!("  {rest} more changed in {} other ways.\n", kinds.len() - MAX_CHANGES);
+        text += &format!("  {rest} more changed in {} other ways.\n", kinds.len() - MAX_LISTED_CHANGES);
     }
     text
 }
@@ -132,7 +132,7 @@ fn describe_change(change: &Change, variants: [&Variant; 2], letters: [char; 2])
     text += &format!("  {} of replicate {}:\n", example.proposal, example.replicate);
     for ((letter, told), variant) in letters.iter().zip(&example.told).zip(variants) {
         text += &format!("    {letter}: {told}.\n");
-        text += &format!("       {}\n", variant.trace(example.replicate, &example.proposal));
+        text += &format!("       {}\n", variant.trace_command(example.replicate, &example.proposal));
     }
     text
 }

@@ -10,7 +10,7 @@ use folkmoot_base::format;
 const MAX_ROWS: usize = 10;
 
 /// Differences that the verdict states; it only counts the rest.
-const MAX_STATED: usize = 4;
+const MAX_STATED_DIFFS: usize = 4;
 
 /// States in one or two sentences which headline metrics differ significantly, in which direction and by how much.
 ///
@@ -29,8 +29,8 @@ pub fn describe_verdict(report: &CompareReport, pair: &Pair) -> String {
         };
     }
     let number = count(main.len(), &format!("{kind} metric"), &format!("{kind} metrics"));
-    let lead = if main.len() > MAX_STATED { ". The largest differences" } else { "" };
-    let stated: Vec<String> = main.iter().take(MAX_STATED).map(|contrast| describe_difference(report, contrast)).collect();
+    let lead = if main.len() > MAX_STATED_DIFFS { ". The largest differences" } else { "" };
+    let stated: Vec<String> = main.iter().take(MAX_STATED_DIFFS).map(|contrast| describe_difference(report, contrast)).collect();
     format!("Compared with {a}, {b} differs significantly in {number}{lead}: {}.", stated.join("; "))
 }
 

@@ -41,7 +41,7 @@ fn box_region(report: &DiscoveryReport, at: usize, found: &FinalBox) -> Region {
         held.map_or_else(String::new, |held| format!(" ({} on points that the search did not see)", percent(of(held))))
     };
     Region {
-        words: format!("Box {}: {}", at + 1, report.describe(&found.bounds, |axis| &axis.name)),
+        words: format!("Box {}: {}", at + 1, report.describe_box(&found.bounds, |axis| &axis.name)),
         note: format!(
             "Density: {} of the runs inside are cases{}. Coverage: {} of all cases are inside{}, with {} of all runs.",
             percent(end.density),
@@ -63,14 +63,14 @@ fn scatter_plane(report: &DiscoveryReport, at: usize) -> Option<([Side; 2], Vec<
     let mut ranked = found.restrictions.clone();
     ranked.sort_by(|a, b| a.p.total_cmp(&b.p).then(a.input.cmp(&b.input)));
     let limited = ranked.iter().map(|limit| limit.input);
-    let others = (0..report.searched.axes.len()).filter(|input| ranked.iter().all(|limit| limit.input != *input));
+    let others = (0..report.search_space.axes.len()).filter(|input| ranked.iter().all(|limit| limit.input != *input));
     let shown: Vec<usize> = limited.chain(others).take(2).collect();
     let &[a, b] = shown.as_slice() else { return None };
-    let cases = &report.searched.cases;
+    let cases = &report.search_space.cases;
     let side = |input: usize| {
         let axis = report.axis(input);
         let order = class_order(axis, &found.bounds.0[input]);
-        (side(axis, &found.bounds.0[input], &order), order)
+        (plot_axis(axis, &found.bounds.0[input], &order), order)
     };
     let [(one, one_order), (other, other_order)] = [a, b].map(side);
     let place = |input: usize, order: &[usize], point: usize| {
@@ -98,7 +98,7 @@ fn class_order(axis: &Axis, limit: &Limit) -> Vec<usize> {
     first.into_iter().chain(rest).collect()
 }
 
-fn side(axis: &Axis, limit: &Limit, order: &[usize]) -> Side {
+fn plot_axis(axis: &Axis, limit: &Limit, order: &[usize]) -> Side {
     let (factor, suffix) = scale(axis);
     let name = axis.name.clone() + &prefixed(",", suffix);
     match &axis.levels {

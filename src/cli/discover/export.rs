@@ -29,7 +29,7 @@ pub fn attach_files<'r>(output: Output<'r>, report: &DiscoveryReport, command: &
 /// A row for each limit of a box.
 fn limit_rows(report: &DiscoveryReport, at: usize, found: &FinalBox) -> Vec<Vec<String>> {
     let held = found.held.as_ref();
-    let interval = held.and_then(|held| held.interval(&report.searched.cases, 0.95));
+    let interval = held.and_then(|held| held.interval(&report.search_space.cases, 0.95));
     let row = |restriction: &crate::discovery::Restriction| {
         let axis = report.axis(restriction.input);
         let limit = &found.bounds.0[restriction.input];

@@ -16,7 +16,7 @@ pub fn render(report: &DiscoveryReport, command: &str) -> String {
     if report.tree.parting.is_none() {
         text += "  no split of the points is significant\n";
     } else {
-        render_branches(report, &report.tree, "  ", &mut text);
+        render_tree_branches(report, &report.tree, "  ", &mut text);
     }
     text + &format!("\nTo reproduce: {command}\n")
 }
@@ -29,7 +29,7 @@ fn describe_finding(report: &DiscoveryReport) -> String {
             "{condition} in {everywhere} of {runs} runs. No box was found: no region of the inputs has significantly more cases."
         );
     };
-    let words = report.describe(&found.bounds, short_name);
+    let words = report.describe_box(&found.bounds, short_name);
     let held =
         found.held.as_ref().map_or_else(String::new, |held| format!(" ({} in the hold-out set)", percent(held.inside.density())));
     let [density, coverage] = [found.step.density, found.step.coverage].map(format::percent);
@@ -38,26 +38,26 @@ fn describe_finding(report: &DiscoveryReport) -> String {
 }
 
 fn describe_search(report: &DiscoveryReport) -> String {
-    let cases = &report.searched.cases;
-    let names: Vec<&str> = report.searched.axes.iter().map(|&axis| report.tables.axes[axis].short.as_str()).collect();
+    let cases = &report.search_space.cases;
+    let names: Vec<&str> = report.search_space.axes.iter().map(|&axis| report.tables.axes[axis].short.as_str()).collect();
     let mut text = format!("{}: {} points over {}", report.tables.about.name, format::count(cases.len()), names.join(", "));
     text += &match report.n_held_out {
         0 => ", all of them searched: a hold-out set was not requested, or there are too few points for one.".to_owned(),
         back => format!("; {back} were held out, the others searched."),
     };
-    if report.searched.absent > 0 {
-        text += &format!(" {} runs have no value and are left out.", format::count(report.searched.absent));
+    if report.search_space.absent > 0 {
+        text += &format!(" {} runs have no value and are left out.", format::count(report.search_space.absent));
     }
     text
 }
 
 fn box_section(report: &DiscoveryReport, at: usize, found: &FinalBox) -> String {
     let step = &found.step;
-    let mut text = format!("\nBox {}: {}\n", at + 1, report.describe(&found.bounds, short_name));
+    let mut text = format!("\nBox {}: {}\n", at + 1, report.describe_box(&found.bounds, short_name));
     let held = found.held.as_ref();
     let after = if at == 0 { "" } else { ", not counting those in earlier boxes" };
     let density = held.map_or_else(String::new, |held| {
-        let interval = held.interval(&report.searched.cases, 0.95);
+        let interval = held.interval(&report.search_space.cases, 0.95);
         let interval = interval.map(|interval| format!(", {:.0} to {:.0}", 100.0 * interval.low, 100.0 * interval.high));
         format!("held out: {}{}", percent(held.inside.density()), interval.unwrap_or_default())
     });
@@ -92,13 +92,13 @@ fn stop_reason(report: &DiscoveryReport) -> String {
     }
 }
 
-fn render_branches(report: &DiscoveryReport, node: &Node, indent: &str, text: &mut String) {
+fn render_tree_branches(report: &DiscoveryReport, node: &Node, indent: &str, text: &mut String) {
     let Some(parting) = &node.parting else { return };
     let axis = report.axis(parting.input);
     for (limit, way) in parting.limits.iter().zip(&parting.ways) {
         let words = inputs::describe_limit(axis, limit, short_name);
         *text += &format!("{indent}{words}: {} of {} runs\n", percent(way.tally.density()), format::count(way.tally.runs));
-        render_branches(report, way, &format!("{indent}    "), text);
+        render_tree_branches(report, way, &format!("{indent}    "), text);
     }
 }
 

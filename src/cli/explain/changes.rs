@@ -18,11 +18,11 @@ pub fn output(scenarios: [&Scenario; 2], json: bool) -> Output<'static> {
     let report = RuleDiffReport::new(scenarios);
     let [old, new] = scenarios.map(title);
     let heading = if old == new { format!("Changes to \"{old}\"") } else { format!("From \"{old}\" to \"{new}\"") };
-    let text = hanging("", &heading) + &render(&report);
+    let text = hanging("", &heading) + &render_rule_diff(&report);
     Output::new(json, || text.clone(), || &report).file("changes.txt", text.into_bytes())
 }
 
-fn render(RuleDiffReport { changes, shifts, .. }: &RuleDiffReport) -> String {
+fn render_rule_diff(RuleDiffReport { changes, shifts, .. }: &RuleDiffReport) -> String {
     let mut text = hanging("", SCOPE_NOTE);
     text.extend(shifts.iter().map(describe_consequences));
     if shifts.iter().any(|shift| shift.power.is_some()) {

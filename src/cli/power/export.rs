@@ -52,7 +52,7 @@ pub fn attach_files<'r>(
     if cfg!(feature = "plots") {
         for (stage, stem) in stages.iter().zip(stems("weight_and_power", stages.iter().map(AtRest::names))) {
             let Ok(sheet) = &stage.found else { continue };
-            if all_coincide(&seat_dots(sheet)) {
+            if all_dots_coincide(&seat_dots(sheet)) {
                 unplotted.push(format!("{} / {}", stage.kind, stage.stage));
                 continue;
             }
@@ -72,7 +72,7 @@ pub fn attach_files<'r>(
 }
 
 /// Whether a picture would have a single dot.
-fn all_coincide(dots: &[Dot]) -> bool {
+fn all_dots_coincide(dots: &[Dot]) -> bool {
     let numbers = |dot: &Dot| [dot.weight, dot.banzhaf.value, dot.shapley.value];
     dots.iter().all(|dot| numbers(dot).iter().zip(numbers(&dots[0])).all(|(one, other)| (one - other).abs() < 1e-9))
 }
@@ -95,9 +95,9 @@ fn seat_plot<'s>(sheet: &'s Sheet, subject: &str, command: &'s str) -> Picture<'
 
 /// Whose power differs most from its weight, if the difference is significant.
 fn plot_title(dots: &[Dot]) -> String {
-    const MIN_DIFFERENCE: f64 = 0.01;
+    const MIN_POWER_GAP: f64 = 0.01;
     let apart = |dot: &&Dot| (dot.banzhaf.low - dot.weight).max(dot.weight - dot.banzhaf.high);
-    let most = dots.iter().max_by(|one, other| apart(one).total_cmp(&apart(other))).filter(|dot| apart(dot) > MIN_DIFFERENCE);
+    let most = dots.iter().max_by(|one, other| apart(one).total_cmp(&apart(other))).filter(|dot| apart(dot) > MIN_POWER_GAP);
     let Some(dot) = most else { return "Everybody has as much power as votes".to_owned() };
     let [votes, power] = [dot.weight, dot.banzhaf.value].map(whole_percent);
     format!("{} has {votes} of the votes and {power} of the power", dot.name)

@@ -40,7 +40,7 @@ pub fn parse_weights(weights: &str, names: Option<&str>) -> Result<Vec<Seat>, Fa
         seats.push((name, parse_votes(votes, &place)?));
     }
     if let Some(names) = names {
-        apply_names(&mut seats, names, weights.contains('='))?;
+        apply_seat_names(&mut seats, names, weights.contains('='))?;
     }
     let names: Vec<&str> = seats.iter().map(|(name, _)| name.as_str()).collect();
     if let Some((_, again)) = repeated(&names).first() {
@@ -71,7 +71,7 @@ fn check_commas(weights: &str) -> Result<(), Failure> {
     Err(Failure::wrong("--weights", &format!("`{head},{tail}`"), "votes without a thousands separator", &hint))
 }
 
-fn apply_names(seats: &mut [Seat], names: &str, named: bool) -> Result<(), Failure> {
+fn apply_seat_names(seats: &mut [Seat], names: &str, named: bool) -> Result<(), Failure> {
     let names: Vec<&str> = names.split(',').map(str::trim).collect();
     if named {
         let found = "names in `--weights` too";

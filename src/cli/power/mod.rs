@@ -104,12 +104,12 @@ const DEFAULT_SEED: u64 = 1;
 /// If the arguments or the input are invalid, or the results cannot be written.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     match &args.scenario {
-        Some(path) => run_scenario(args, path),
-        None => run_weights(args),
+        Some(path) => run_on_scenario(args, path),
+        None => run_on_weights(args),
     }
 }
 
-fn run_weights(args: &Args) -> Result<ExitCode, Failure> {
+fn run_on_weights(args: &Args) -> Result<ExitCode, Failure> {
     let given = match (&args.weights, &args.file) {
         (Some(weights), _) => {
             (input::parse_weights(weights, args.names.as_deref())?, quota::VoteUnit { parts: 1_u8.into(), places: 0 })
@@ -130,7 +130,7 @@ fn run_weights(args: &Args) -> Result<ExitCode, Failure> {
     Ok(ExitCode::SUCCESS)
 }
 
-fn run_scenario(args: &Args, path: &std::path::Path) -> Result<ExitCode, Failure> {
+fn run_on_scenario(args: &Args, path: &std::path::Path) -> Result<ExitCode, Failure> {
     let scenario = scenario::load(path, &scenario::with_seed(&args.sets, args.seed))?;
     let report = PowerReport::new(&scenario);
     let output = Output::new(args.json, || scenario_text::render_report(&scenario, &report), || &report);

@@ -1,6 +1,6 @@
 //! Parses the quota of a voting game: votes or a share, and how ties are resolved.
 
-use super::sheet::decimal;
+use super::sheet::format_decimal;
 use crate::cli::Failure;
 use crate::power::BigUint;
 use crate::scenario::{TokenAmount, has_two_meanings, ratio_of};
@@ -49,7 +49,7 @@ pub fn parse(text: &str, total: u128, unit: &VoteUnit) -> Result<(u128, BigUint)
         Ok(0) => Err(wrong("a quota of at least 1", "with a quota of 0 every coalition wins, so no seat has power")),
         Ok(weight) if weight <= total => Ok((weight, least)),
         _ => Err(wrong(
-            &format!("at most the total of {} votes", decimal(votes, unit.places)),
+            &format!("at most the total of {} votes", format_decimal(votes, unit.places)),
             "a share such as `'> 50%'` works with any total",
         )),
     }

@@ -18,7 +18,7 @@ const COALITION_NOTE: &str = "A coalition can carry a proposal if the proposal p
     speaks first, and whether the money is available.";
 
 /// In place of a sampled Banzhaf share whose margin is larger than itself.
-const TOO_UNCERTAIN: &str = "too uncertain";
+const TOO_UNCERTAIN_LABEL: &str = "too uncertain";
 
 /// Most members of a group that have a row each.
 const MAX_MEMBER_ROWS: usize = 10;
@@ -101,7 +101,7 @@ fn power_table(scenario: &Scenario, power: &GamePower, notes: &[&str]) -> String
     let row = |name: String, player: &Player| {
         let [absolute, banzhaf, shapley, prevent, initiate] = player.estimates().map(format_estimate);
         let is_vague = player.indices.banzhaf.is_some_and(|share| share.high > 2.0 * share.value);
-        vec![name, absolute, if is_vague { TOO_UNCERTAIN.to_owned() } else { banzhaf }, shapley, prevent, initiate]
+        vec![name, absolute, if is_vague { TOO_UNCERTAIN_LABEL.to_owned() } else { banzhaf }, shapley, prevent, initiate]
     };
     let mut rows = vec![header_row("who,absolute,Banzhaf,Shapley,prevent,initiate")];
     for (group, members) in power.groups.iter().zip(power.parties.chunk_by(|one, other| one.group == other.group)) {

@@ -10,7 +10,7 @@ const MAX_ROWS: usize = 40;
 const MAX_LISTED_SEATS: usize = 20;
 
 /// Above the columns of a seat; the last eight are the indices.
-const SEAT_COLUMNS: &str = "seat,weight,share,swings,absolute,Banzhaf,Shapley,prevent,initiate,Deegan-Packel,Holler,Johnston";
+const SEAT_HEADINGS: &str = "seat,weight,share,swings,absolute,Banzhaf,Shapley,prevent,initiate,Deegan-Packel,Holler,Johnston";
 
 /// From the name of a seat or group in tables for programs to that for people.
 type Label<'l> = &'l dyn Fn(&str) -> String;
@@ -27,11 +27,11 @@ pub fn label(scenario: &Scenario, name: &str) -> String {
 pub fn render_sheet(sheet: &Sheet, notes: &[&str], label: Label) -> String {
     let notes: String = notes.iter().map(|note| format!("; {note}")).collect();
     let tables = seat_table(sheet, label) + &group_table(sheet, label);
-    format!("{}{notes}\n\n{tables}\n{}", sheet.rule(), body_figures(sheet, label))
+    format!("{}{notes}\n\n{tables}\n{}", sheet.rule(), render_body_summary(sheet, label))
 }
 
 fn seat_table(sheet: &Sheet, label: Label) -> String {
-    let mut runs = equal_seats(sheet);
+    let mut runs = equal_seat_ranges(sheet);
     let mut omitted = String::new();
     if runs.len() > MAX_ROWS {
         omitted = format!("and {} more rows, in order of weight; `--json` lists all\n", runs.len() - MAX_LISTED_SEATS);
@@ -39,12 +39,12 @@ fn seat_table(sheet: &Sheet, label: Label) -> String {
         runs.sort_by_key(|seats| std::cmp::Reverse(sheet.weights[seats.start]));
         runs.truncate(MAX_LISTED_SEATS);
     }
-    aligned_table(std::iter::once(header_row(SEAT_COLUMNS)).chain(runs.iter().map(|seats| seat_row(sheet, seats, label))))
+    aligned_table(std::iter::once(header_row(SEAT_HEADINGS)).chain(runs.iter().map(|seats| seat_row(sheet, seats, label))))
         + &omitted
 }
 
 /// Finds the runs of adjacent seats that share a row: numbered members of one group with equal weight and power.
-fn equal_seats(sheet: &Sheet) -> Vec<std::ops::Range<usize>> {
+fn equal_seat_ranges(sheet: &Sheet) -> Vec<std::ops::Range<usize>> {
     let (banzhaf, shapley) = (&sheet.power.banzhaf.absolute, &sheet.power.shapley.index);
     let figures = |seat: usize| (sheet.weights[seat], banzhaf[seat].value.to_bits(), shapley[seat].value.to_bits());
     let continues_group = |seat: usize| {
@@ -91,7 +91,7 @@ fn group_table(sheet: &Sheet, label: Label) -> String {
 }
 
 /// Lists the figures that describe the whole body.
-fn body_figures(sheet: &Sheet, label: Label) -> String {
+fn render_body_summary(sheet: &Sheet, label: Label) -> String {
     let power = &sheet.power;
     let few = |few: Option<usize>| few.map_or_else(|| "-".to_owned(), |few| few.to_string());
     let mut rows = vec![
@@ -103,14 +103,14 @@ fn body_figures(sheet: &Sheet, label: Label) -> String {
         let of_weight = [("Gini", held.gini), ("HHI", held.hhi), ("Theil", held.theil_t)];
         rows.extend(of_weight.map(|(name, value)| [name.to_owned(), index(value), "of weight".to_owned()]));
     }
-    let named = |seats: &[usize]| name_list(seats.iter().map(|&seat| label(&sheet.names[seat])).collect());
+    let named = |seats: &[usize]| format_name_list(seats.iter().map(|&seat| label(&sheet.names[seat])).collect());
     let dummies = power.dummies.as_ref().map_or_else(|| "cannot be identified by sampling".to_owned(), |dummies| named(dummies));
     let lines = [("dummies", dummies), ("blockers", named(&power.blockers)), ("method", describe_method(sheet))];
     let lines = lines.map(|(name, what)| format!("{name:14}  {what}\n"));
     aligned_table(rows.into_iter().map(|[name, value, what]| [format!("{name:14}"), value, what])) + &lines.concat()
 }
 
-fn name_list<S: std::borrow::Borrow<str>>(names: Vec<S>) -> String {
+fn format_name_list<S: std::borrow::Borrow<str>>(names: Vec<S>) -> String {
     match names.len() {
         0 => "none".to_owned(),
         1..=MAX_LISTED_SEATS => names.join(", "),
@@ -171,9 +171,9 @@ mod tests {
 
     #[test]
     fn long_lists_of_names_end() {
-        assert_eq!(name_list::<&str>(vec![]), "none");
-        assert_eq!(name_list(vec!["a", "b"]), "a, b");
-        let many = name_list(vec!["a"; 25]);
+        assert_eq!(format_name_list::<&str>(vec![]), "none");
+        assert_eq!(format_name_list(vec!["a", "b"]), "a, b");
+        let many = format_name_list(vec!["a"; 25]);
         assert!(many.ends_with("a and 5 more"), "{many}");
     }
 }

@@ -14,7 +14,7 @@ const HARM_METRICS: [(&str, &str); 2] = [
 
 /// The other gains and costs of the rule: metric, its name if the difference is not significant, factor, and the sentence
 /// where the metric is less and more with the rule.
-const SIDE_EFFECTS: [(&str, &str, f64, [&str; 2]); 4] = [
+const SIDE_EFFECT_METRICS: [(&str, &str, f64, [&str; 2]); 4] = [
     (
         "drained_share",
         "the money stolen",
@@ -66,7 +66,7 @@ pub fn describe_rule_effect(rules: &[String], differences: &[(String, Paired)]) 
     let rule = rules.iter().map(name).collect::<Vec<String>>().join(" and ");
     let of = |id: &str| differences.iter().find(|(metric, _)| metric == id).map(|(_, paired)| *paired);
     let harm = HARM_METRICS.iter().find_map(|(id, what)| Some((*id, *what, of(id)?)));
-    let others = SIDE_EFFECTS.iter().filter(|besides| harm.is_none_or(|(id, ..)| id != besides.0));
+    let others = SIDE_EFFECT_METRICS.iter().filter(|besides| harm.is_none_or(|(id, ..)| id != besides.0));
     let besides: Vec<_> = others.flat_map(|besides| side_effect_differences(besides, differences)).collect();
     let mut all = besides.iter().map(|(_, paired)| paired).chain(harm.iter().map(|(.., paired)| paired)).peekable();
     let Some(runs) = all.peek().map(|paired| paired.n) else { return format!("No run measures the effect of {rule}.") };
@@ -75,13 +75,13 @@ pub fn describe_rule_effect(rules: &[String], differences: &[(String, Paired)]) 
         return format!("Removing {rule} changes neither the outcomes nor the time to a decision {runs}.");
     }
     let mut sentences = Vec::from_iter((runs == 1).then(|| "One run is too few for a conclusion.".to_owned()));
-    sentences.extend(harm.map(|(_, what, paired)| with_and_without(&rule, what, &paired)));
+    sentences.extend(harm.map(|(_, what, paired)| describe_harm_rates(&rule, what, &paired)));
     let mut insignificant = Vec::new();
     for ((called, factor, [less, more]), paired) in &besides {
         match significance(paired) {
             Significance::Significant => {
                 let sentence = if paired.difference < 0.0 { less } else { more };
-                let size = effect_size(factor * paired.difference.abs());
+                let size = format_effect_size(factor * paired.difference.abs());
                 let told = sentence.replace('#', &size);
                 sentences.push(if size == "1" { told.replace("1 days", "1 day") } else { told });
             }
@@ -99,7 +99,7 @@ pub fn describe_rule_effect(rules: &[String], differences: &[(String, Paired)]) 
 /// What a metric is called, its factor, and the sentences for less and for more.
 type Wording = (String, f64, [String; 2]);
 
-/// Returns the differences in one of [`SIDE_EFFECTS`] with their wording. Waits by kind of decision replace the wait over all kinds.
+/// Returns the differences in one of [`SIDE_EFFECT_METRICS`] with their wording. Waits by kind of decision replace the wait over all kinds.
 fn side_effect_differences(
     &(id, called, factor, sentences): &(&str, &str, f64, [&str; 2]),
     differences: &[(String, Paired)],
@@ -116,7 +116,7 @@ fn side_effect_differences(
 }
 
 /// Of 100 proposals, how many without the rule and how many with it.
-fn with_and_without(rule: &str, what: &str, paired: &Paired) -> String {
+fn describe_harm_rates(rule: &str, what: &str, paired: &Paired) -> String {
     let [without, with] = [100.0 * paired.a, 100.0 * paired.b];
     let real = significance(paired) == Significance::Significant;
     // As many digits as tell the two apart; what happens now and then is not 0.
@@ -130,7 +130,7 @@ fn with_and_without(rule: &str, what: &str, paired: &Paired) -> String {
 }
 
 /// Formats the size of an effect with one or two significant digits.
-fn effect_size(size: f64) -> String {
+fn format_effect_size(size: f64) -> String {
     let places = [9.95, 0.095].iter().filter(|bound| size < **bound).count();
     if size < 0.0095 { "less than 0.01".to_owned() } else { format::trimmed(size, places) }
 }

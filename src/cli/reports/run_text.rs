@@ -13,7 +13,7 @@ use crate::stats::{Interval, Method, Summary};
 use crate::story::words::length;
 
 /// Metrics that are broken down by cause: the id, the opening words, and the metric and name of each cause.
-const CAUSES: [(&str, &str, [(&str, &str); 3]); 2] = [
+const CAUSE_BREAKDOWNS: [(&str, &str, [(&str, &str); 3]); 2] = [
     ("captured", "By", [("captured_by_harm", "harm"), ("captured_by_control", "control"), ("captured_by_drain", "drain")]),
     (
         "survived",
@@ -43,7 +43,7 @@ pub fn render(report: &RunReport, scenario: &Scenario, again: &str, all: bool) -
     text += &caveats(&finished.findings, scenario);
     let first = |metric: &Column| metric.is_headline && (attacked || metric.topic != Topic::Theft);
     let shown = plain.clone().filter(|finding| all || first(&finding.metric));
-    let rows = shown.clone().map(|finding| (finding.metric.topic, row(finding, finished, &scenario.currency)));
+    let rows = shown.clone().map(|finding| (finding.metric.topic, metric_row(finding, finished, &scenario.currency)));
     text += &group_by_question(rows.collect());
     text += &stage_table::render(scenario, report);
     text += "\n";
@@ -56,9 +56,9 @@ pub fn render(report: &RunReport, scenario: &Scenario, again: &str, all: bool) -
 
 /// Why an organisation may look safe and quick that only does nothing, or drained when little was taken.
 fn caveats(findings: &[Finding], scenario: &Scenario) -> String {
-    const NOTABLE_SHARE: f64 = 0.2;
+    const MIN_CAVEAT_SHARE: f64 = 0.2;
     let notable =
-        |id| metric_mean(findings, id).filter(|share| *share >= NOTABLE_SHARE).map(|share| with_unit(Unit::Share, share));
+        |id| metric_mean(findings, id).filter(|share| *share >= MIN_CAVEAT_SHARE).map(|share| with_unit(Unit::Share, share));
     let undecided = notable("open_at_horizon_share")
         .map(|share| share + " of all proposals were never decided. This can make waits, error rates and turnout look better.");
     let unfunded = notable("unfunded_share")
@@ -108,7 +108,7 @@ fn group_by_question<const N: usize>(mut rows: Vec<(Topic, [String; N])>) -> Str
 }
 
 /// Name, value, interval, what it is.
-fn row(finding: &Finding, finished: &RunResults, currency: &str) -> [String; 4] {
+fn metric_row(finding: &Finding, finished: &RunResults, currency: &str) -> [String; 4] {
     let metric = &finding.metric;
     let name = format!("  {}", metric.id);
     let definition = metric.definition.clone();
@@ -124,7 +124,7 @@ fn row(finding: &Finding, finished: &RunResults, currency: &str) -> [String; 4] 
 
 /// Lists the causes of a metric with their shares of runs; empty if it has none.
 fn describe_causes(id: &str, findings: &[Finding]) -> String {
-    let Some((_, start, parts)) = CAUSES.iter().find(|(of, ..)| *of == id) else { return String::new() };
+    let Some((_, start, parts)) = CAUSE_BREAKDOWNS.iter().find(|(of, ..)| *of == id) else { return String::new() };
     let part = |(id, name): &(&str, &str)| {
         let share = metric_mean(findings, id).filter(|share| *share > 0.0)?;
         Some(format!("{name} in {}", with_unit(Unit::Share, share)))

@@ -10,14 +10,14 @@ use crate::scenario::Scenario;
 use folkmoot_base::format;
 
 /// The fewest decisions, over all runs, of which a share is reported.
-const MIN_DECISIONS: u64 = 10;
+const MIN_DECISIONS_FOR_SHARE: u64 = 10;
 
 /// Explains the columns whose headings are not enough.
 const LEGEND: &str = "Harmful passed, good passed: shares of the harmful (thefts included) and good proposals that finished \
                    this stage. Decisive: the outcome would have been different without them; \"some member\" may be a \
                    different member each time.";
 
-const NOT_MEASURABLE: &str = "not measurable";
+const NOT_MEASURABLE_LABEL: &str = "not measurable";
 
 /// Renders the section; it is empty if no run finished.
 pub fn render(scenario: &Scenario, report: &RunReport) -> String {
@@ -34,9 +34,9 @@ pub fn render(scenario: &Scenario, report: &RunReport) -> String {
         rows.push(stage_row(scenario, stage, totals));
         notes.extend(routing_notes(scenario, stage, totals));
     }
-    if rows.iter().any(|row| row.last().is_some_and(|turned| turned == NOT_MEASURABLE)) {
+    if rows.iter().any(|row| row.last().is_some_and(|turned| turned == NOT_MEASURABLE_LABEL)) {
         let when = "if a stage can end before everybody has responded, or if it compares proposals";
-        notes.insert(1, format!("Who was decisive is {NOT_MEASURABLE} {when}."));
+        notes.insert(1, format!("Who was decisive is {NOT_MEASURABLE_LABEL} {when}."));
     }
     format!("\nWhat did each rule do?\n{}\n{}{}", wrapped(sentences, "  "), aligned_table(rows), wrapped(&notes.join(" "), "  "))
 }
@@ -66,10 +66,10 @@ fn stage_row(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Vec<St
     let is_mixed = deciding_body(scenario, stage).is_some_and(|body| body.groups.len() > 1);
     let group = totals.top_group.as_ref().filter(|_| is_mixed).map(|name| scenario.called(name)).zip(totals.turned_by_top_group);
     let turned = match group.or(totals.turned_by_one.filter(|_| counts.ended() > 0).map(|n| ("some member".to_owned(), n))) {
-        None if counts.ended() > 0 && stage.mechanism.asks() != Asks::Nothing => NOT_MEASURABLE.to_owned(),
+        None if counts.ended() > 0 && stage.mechanism.asks() != Asks::Nothing => NOT_MEASURABLE_LABEL.to_owned(),
         None => "-".to_owned(),
         Some((_, 0)) => "nobody alone".to_owned(),
-        Some((who, n)) if counts.ended() < MIN_DECISIONS => format!("{who}, {n} of {}", counts.ended()),
+        Some((who, n)) if counts.ended() < MIN_DECISIONS_FOR_SHARE => format!("{who}, {n} of {}", counts.ended()),
         Some((who, n)) => format!("{who}, {}", format_share(n, counts.ended())),
     };
     let [harmful, good] = harmful_and_good_ended(counts);
@@ -80,7 +80,7 @@ fn stage_row(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Vec<St
     let is_pause = stage.mechanism.asks() == Asks::Nothing && counts.passed == counts.ended();
     let share = |part, whole| match whole {
         _ if is_pause => "-".to_owned(),
-        1..MIN_DECISIONS => "too few".to_owned(),
+        1..MIN_DECISIONS_FOR_SHARE => "too few".to_owned(),
         _ => format_share(part, whole),
     };
     row.extend([share(counts.passed_harmful, harmful), share(counts.passed_good, good), days, turned]);

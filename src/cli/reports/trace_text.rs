@@ -63,7 +63,7 @@ pub fn render_trace(scenario: &Scenario, replicate: u64, narrow: &TraceFilter, j
         }
     };
     if let (Some(name), None, None) = (&narrow.proposal, teller.chosen, &broken) {
-        return Err(unknown_proposal(name, &names, &sim));
+        return Err(unknown_proposal_error(name, &names, &sim));
     }
     if json {
         return Ok(text);
@@ -167,7 +167,7 @@ fn parse_focus(narrow: &TraceFilter, names: &Names) -> Result<Focus, Failure> {
 }
 
 /// No proposal of this name was submitted: the source is unknown, or the idea was kept back or never came.
-fn unknown_proposal(name: &str, names: &Names, sim: &Simulation) -> Failure {
+fn unknown_proposal_error(name: &str, names: &Names, sim: &Simulation) -> Failure {
     let (world, sources) = (sim.world(), &names.scenario.sources);
     let known = name.rsplit_once('-').and_then(|(source, _)| sources.iter().find(|known| known.name == source));
     let expected = format!("a proposal that is submitted in replicate {}", world.replicate());

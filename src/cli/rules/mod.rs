@@ -32,7 +32,7 @@ pub struct Args {
 }
 
 /// Other names for one key, and its path.
-const ALIASES: [(&str, &str); 10] = [
+const KEY_ALIASES: [(&str, &str); 10] = [
     ("stage", "decisions.*.route"),
     ("body", "bodies"),
     ("decision", "decisions"),
@@ -64,7 +64,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         return Output::new(args.json, text::overview, || json_entries(&text::overview_terms(), None)).print();
     }
     let name = args.name.join(" ");
-    let (named, found) = (look_up(&name), search::search(&name));
+    let (named, found) = (look_up_terms(&name), search::search(&name));
     if !named.is_empty() {
         let others: Vec<&Term> = found.related.iter().copied().filter(|term| !named.contains(term)).collect();
         let text = || text::render_pages(&named) + &text::key_list("See also", &others);
@@ -72,7 +72,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     }
     let terms = [found.related.as_slice(), found.mentions.as_slice()].concat();
     if terms.is_empty() {
-        return Err(unknown_term(&name));
+        return Err(unknown_term_error(&name));
     }
     Output::new(args.json, || text::search_results(&name, &found), || json_entries(&terms, found.limitation)).print()
 }
@@ -81,8 +81,8 @@ fn json_entries(terms: &[&'static Term], limitation: Option<&'static str>) -> Ve
     terms.iter().map(|&term| TermEntry { term, examples: key_examples::for_term(term), limitation }).collect()
 }
 
-fn look_up(name: &str) -> Vec<&'static Term> {
-    let path = ALIASES.iter().find(|(word, _)| *word == name).map_or(name, |(_, path)| path);
+fn look_up_terms(name: &str) -> Vec<&'static Term> {
+    let path = KEY_ALIASES.iter().find(|(word, _)| *word == name).map_or(name, |(_, path)| path);
     if let Some(term) = Term::at(path).filter(|term| path.contains('.') || !term.settings.is_empty()) {
         return vec![term];
     }
@@ -103,10 +103,10 @@ fn terms_ending_in(name: &str) -> Vec<&'static Term> {
     CATALOGUE.descendants().into_iter().filter(fits).collect()
 }
 
-fn unknown_term(name: &str) -> Failure {
+fn unknown_term_error(name: &str) -> Failure {
     let (terms, word) = (CATALOGUE.descendants(), name.rsplit('.').next().unwrap_or(name).to_lowercase());
     let examples = || key_examples::source_presets().filter(|preset| preset.tag("key").is_some());
-    let keys = terms.iter().map(|term| term.name.as_str()).chain(ALIASES.map(|(word, _)| word));
+    let keys = terms.iter().map(|term| term.name.as_str()).chain(KEY_ALIASES.map(|(word, _)| word));
     let keys = keys.chain(search::everyday_words());
     let near = nearest_or_all(&word, &number_format::distinct(keys.chain(examples().map(|preset| preset.name))));
     let texts = examples().map(|preset| (preset.name, preset.text.split("\n\n").next().unwrap_or_default()));
@@ -128,10 +128,11 @@ mod tests {
     #[test]
     fn all_of_the_catalogue_can_be_looked_up() {
         for term in CATALOGUE.descendants() {
-            assert_eq!(look_up(&term.path).first().map(|found| &found.path), Some(&term.path));
+            assert_eq!(look_up_terms(&term.path).first().map(|found| &found.path), Some(&term.path));
         }
         let examples = crate::cli::shipped::in_folder("mechanisms/").map(|preset| preset.name);
-        let lost: Vec<&str> = examples.chain(ALIASES.map(|(word, _)| word)).filter(|name| look_up(name).is_empty()).collect();
+        let lost: Vec<&str> =
+            examples.chain(KEY_ALIASES.map(|(word, _)| word)).filter(|name| look_up_terms(name).is_empty()).collect();
         assert!(lost.is_empty(), "{lost:?}");
     }
 }

@@ -41,7 +41,7 @@ const SYNONYMS: &[(&str, &[&str])] = &[
 ];
 
 /// Everyday words for what a scenario cannot express, an explanation, and the paths of the nearest keys.
-const LIMITATIONS: &[(&str, &str, &[&str])] = &[
+const UNSUPPORTED_TOPICS: &[(&str, &str, &[&str])] = &[
     (
         "audit, auditor, inspection",
         "Audits cannot be modelled. You can shorten the mean time until a theft is discovered, or add a stage that reviews \
@@ -97,18 +97,18 @@ pub struct Matches {
 
 /// Searches the tables and the descriptions. Case, punctuation and a plural `s` are ignored.
 pub fn search(query: &str) -> Matches {
-    let query = normalised(query);
-    let is_listed = |list: &str| list.split(", ").any(|word| normalised(word) == query);
-    let limitation = LIMITATIONS.iter().find(|entry| is_listed(entry.0));
+    let query = normalised_words(query);
+    let is_listed = |list: &str| list.split(", ").any(|word| normalised_words(word) == query);
+    let limitation = UNSUPPORTED_TOPICS.iter().find(|entry| is_listed(entry.0));
     let synonyms = SYNONYMS.iter().filter(|entry| is_listed(entry.0)).flat_map(|entry| entry.1);
     let paths = limitation.into_iter().flat_map(|entry| entry.2).chain(synonyms);
-    let related: Vec<&'static Term> = distinct(paths.filter_map(|path| term_at(path)));
+    let related: Vec<&'static Term> = distinct(paths.filter_map(|path| term_at_path(path)));
     let mut mentions: Vec<&'static Term> = Vec::new();
     if limitation.is_none() && query.iter().any(|word| word.len() > 2) {
         for term in CATALOGUE.descendants() {
             // A key that several tables share is listed once.
             let is_repeat = related.iter().chain(&mentions).any(|seen| seen.name == term.name && seen.meaning == term.meaning);
-            if !is_repeat && is_mentioned(&query, term) {
+            if !is_repeat && matches_query(&query, term) {
                 mentions.push(term);
             }
         }
@@ -118,22 +118,22 @@ pub fn search(query: &str) -> Matches {
 
 /// Lists every word and phrase of the two tables.
 pub fn everyday_words() -> Vec<&'static str> {
-    let lists = SYNONYMS.iter().map(|entry| entry.0).chain(LIMITATIONS.iter().map(|entry| entry.0));
+    let lists = SYNONYMS.iter().map(|entry| entry.0).chain(UNSUPPORTED_TOPICS.iter().map(|entry| entry.0));
     lists.flat_map(|list| list.split(", ")).collect()
 }
 
-fn term_at(path: &str) -> Option<&'static Term> {
+fn term_at_path(path: &str) -> Option<&'static Term> {
     Term::at(&path.replace("STAGE", "decisions.*.route.*"))
 }
 
 /// Whether each word of the query begins a word in the key's name or description.
-fn is_mentioned(query: &[String], term: &Term) -> bool {
-    let text = normalised(&format!("{} {} {}", term.name, term.meaning, term.details));
+fn matches_query(query: &[String], term: &Term) -> bool {
+    let text = normalised_words(&format!("{} {} {}", term.name, term.meaning, term.details));
     query.iter().all(|wanted| text.iter().any(|word| word.starts_with(wanted.as_str())))
 }
 
 /// Splits a text into lower-case words, each without a final `s`.
-fn normalised(text: &str) -> Vec<String> {
+fn normalised_words(text: &str) -> Vec<String> {
     let words = text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
     words.map(|word| word.strip_suffix(['s', 'S']).unwrap_or(word).to_lowercase()).collect()
 }
@@ -144,8 +144,8 @@ mod tests {
 
     #[test]
     fn every_synonym_points_to_a_key_that_exists() {
-        let paths = SYNONYMS.iter().flat_map(|entry| entry.1).chain(LIMITATIONS.iter().flat_map(|entry| entry.2));
-        let missing: Vec<_> = paths.filter(|path| term_at(path).is_none()).collect();
+        let paths = SYNONYMS.iter().flat_map(|entry| entry.1).chain(UNSUPPORTED_TOPICS.iter().flat_map(|entry| entry.2));
+        let missing: Vec<_> = paths.filter(|path| term_at_path(path).is_none()).collect();
         assert!(missing.is_empty(), "{missing:?}");
         for word in everyday_words() {
             assert!(!search(word).related.is_empty(), "{word}");

@@ -12,7 +12,7 @@ use crate::scenario::{CATALOGUE, MECHANISMS, PLACEHOLDERS, Term};
 const STAGES_PATH: &str = "decisions.*.route";
 
 /// Headings of the overview, and the tables that they are about.
-const CHAPTERS: [(&str, &str); 10] = [
+const OVERVIEW_SECTIONS: [(&str, &str); 10] = [
     ("Members", "people"),
     ("Decision-making bodies", "bodies"),
     ("Teams", "cells"),
@@ -30,7 +30,7 @@ const MAX_EXAMPLE_LEN: usize = 150;
 
 /// The keys at the top of a file, and those of each chapter.
 pub fn overview_terms() -> Vec<&'static Term> {
-    CATALOGUE.parts().chain(CHAPTERS.iter().filter_map(|(_, path)| Term::at(path)).flat_map(Term::parts)).collect()
+    CATALOGUE.parts().chain(OVERVIEW_SECTIONS.iter().filter_map(|(_, path)| Term::at(path)).flat_map(Term::parts)).collect()
 }
 
 /// What there is, with a line of TOML each.
@@ -41,9 +41,9 @@ pub fn overview() -> String {
          `folkmoot new NAME` writes. A star marks a required key.",
         "",
     );
-    let top = CATALOGUE.parts().filter(|term| CHAPTERS.iter().all(|(_, path)| *path != term.path));
+    let top = CATALOGUE.parts().filter(|term| OVERVIEW_SECTIONS.iter().all(|(_, path)| *path != term.path));
     text += &format!("\nAt the top of the file\n\n{}", render_summaries(top, |term| term.required));
-    for (heading, term) in CHAPTERS.iter().filter_map(|(heading, path)| Some((heading, Term::at(path)?))) {
+    for (heading, term) in OVERVIEW_SECTIONS.iter().filter_map(|(heading, path)| Some((heading, Term::at(path)?))) {
         text += &format!("\n{heading}: {}\n{}\n", table_header(term), wrapped(&format!("{} {}", term.meaning, term.default), ""));
         let rules: Vec<&Term> = MECHANISMS.iter().filter_map(|key| Term::at(&format!("{}.*.{key}", term.path))).collect();
         if term.path == STAGES_PATH {
@@ -55,14 +55,14 @@ pub fn overview() -> String {
             |part: &Term| !part.default.contains("assumed") || !part.settings.is_empty() || part.forms[0] == "RATE";
         text += &render_summaries(term.parts().filter(|part| !rules.contains(part)), is_described);
     }
-    with_legend(text)
+    append_legend(text)
 }
 
 /// All that there is to say of some terms; what is the same in several places is said once.
 pub fn render_pages(terms: &[&Term]) -> String {
     let gist = |term: &Term| (term.forms.clone(), if term.parts().count() == 0 { term.meaning.clone() } else { String::new() });
-    let page = |same| page(&terms.iter().copied().filter(|term| gist(term) == same).collect::<Vec<_>>());
-    with_legend(distinct(terms.iter().map(|term| gist(term))).into_iter().map(page).collect::<Vec<_>>().join("\n\n"))
+    let page = |same| render_term_page(&terms.iter().copied().filter(|term| gist(term) == same).collect::<Vec<_>>());
+    append_legend(distinct(terms.iter().map(|term| gist(term))).into_iter().map(page).collect::<Vec<_>>().join("\n\n"))
 }
 
 /// Lists the keys that a search found, after the explanation if the thing asked for cannot be modelled.
@@ -82,7 +82,7 @@ pub fn key_list(heading: &str, terms: &[&Term]) -> String {
     prefixed(&format!("\n{heading}\n"), &terms.iter().map(entry).collect::<String>())
 }
 
-fn page(alike: &[&Term]) -> String {
+fn render_term_page(alike: &[&Term]) -> String {
     let (term, mut text) = (alike[0], String::new());
     for prose in distinct(alike.iter().map(|term| describe_term(term))) {
         text.extend(alike.iter().filter(|term| describe_term(term) == prose).map(|term| table_header(term) + "\n"));
@@ -104,7 +104,7 @@ fn page(alike: &[&Term]) -> String {
     }
     let shown = |used: &KeyExample| {
         let what = format!("{}{}", used.shows?, prefixed(", modelled on ", used.after.unwrap_or_default()));
-        Some(hanging(&format!("  {}", used.scenario), 22, &what))
+        Some(indent(&format!("  {}", used.scenario), 22, &what))
     };
     text + &prefixed("\nExample scenarios (`folkmoot new NAME`)\n", &distinct(used.iter().filter_map(shown)).concat())
 }
@@ -125,7 +125,7 @@ fn render_options(term: &Term, margin: &str, in_full: bool) -> String {
     let option = |option: &Term| {
         let details = if in_full && option.settings.is_empty() { prefixed(" ", &option.details) } else { String::new() };
         let prose = format!("{}{details}{}", option.meaning, optional_keys(option));
-        hanging(&format!("{margin}{}", option.forms.join(" or ")), margin.len() + 32, &prose)
+        indent(&format!("{margin}{}", option.forms.join(" or ")), margin.len() + 32, &prose)
     };
     term.options.iter().map(option).collect()
 }
@@ -154,10 +154,10 @@ fn render_summaries<'t>(terms: impl Iterator<Item = &'t Term>, is_described: imp
         // A mere form is left to the term's own page, where its legend is in sight.
         let line = example_line(term, &used).filter(|line| PLACEHOLDERS.iter().all(|(name, ..)| !line.contains(name)));
         let line = line.map_or_else(String::new, |line| format!("{:18}{line}\n", ""));
-        hanging(&name, 16, &format!("{}{lists}", term.meaning)) + &line
+        indent(&name, 16, &format!("{}{lists}", term.meaning)) + &line
     };
     let others: Vec<&str> = others.iter().map(|term| term.name.as_str()).collect();
-    described.iter().map(summary).chain((!others.is_empty()).then(|| hanging("  Other keys:", 16, &others.join(", ")))).collect()
+    described.iter().map(summary).chain((!others.is_empty()).then(|| indent("  Other keys:", 16, &others.join(", ")))).collect()
 }
 
 /// A line of a shipped scenario, or else its form; `None` of a table that has a heading of its own.
@@ -190,7 +190,7 @@ fn table_header(term: &Term) -> String {
 }
 
 /// Sentences from a column on, behind what they are about or, where that is too long, below it.
-fn hanging(head: &str, column: usize, prose: &str) -> String {
+fn indent(head: &str, column: usize, prose: &str) -> String {
     let margin = " ".repeat(column);
     match head.len() < column {
         true => wrapped_after(&format!("{head:column$}"), prose, &margin),
@@ -198,8 +198,8 @@ fn hanging(head: &str, column: usize, prose: &str) -> String {
     }
 }
 
-fn with_legend(text: String) -> String {
+fn append_legend(text: String) -> String {
     let used = PLACEHOLDERS.iter().filter(|(name, ..)| text.contains(name));
-    let legend: String = used.map(|(name, value, more)| hanging(&format!("  {name}"), 10, &format!("{value}, {more}"))).collect();
+    let legend: String = used.map(|(name, value, more)| indent(&format!("  {name}"), 10, &format!("{value}, {more}"))).collect();
     text.replace(" \n", "\n") + &prefixed("\nPlaceholders\n", &legend)
 }

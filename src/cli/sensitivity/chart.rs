@@ -10,11 +10,11 @@ use crate::stats::sensitivity::Measure;
 use crate::text::capital;
 
 /// Outcomes that are drawn.
-const MAX_DRAWN: usize = 6;
+const MAX_PLOTTED_OUTCOMES: usize = 6;
 
 /// Prepares the plot; `again` is the command that reproduces it.
 pub fn picture<'a>(answer: &'a Sensitivity, again: &'a str) -> Picture<'a> {
-    let drawn = &answer.findings[..answer.findings.len().min(MAX_DRAWN)];
+    let drawn = &answer.findings[..answer.findings.len().min(MAX_PLOTTED_OUTCOMES)];
     let more = answer.findings.len() - drawn.len();
     let more = if more > 0 { format!(" {more} more stand in sensitivity.csv.") } else { String::new() };
     let warnings: String = text::warnings(answer, drawn).iter().map(|warning| format!(" Mind that {warning}.")).collect();

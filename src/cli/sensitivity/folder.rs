@@ -21,7 +21,7 @@ use std::process::ExitCode;
 pub fn run_on_folder(args: &Args, folder: &Path) -> Result<ExitCode, Failure> {
     let again =
         reproducing_command(&args.target, &args.metrics).option("--seed", args.seed).option("--replicates", args.replicates);
-    let (text, is_written) = analyse(folder, &args.metrics, args.json, &again.0)?;
+    let (text, is_written) = analyse_sweep_folder(folder, &args.metrics, args.json, &again.0)?;
     messages::print(&text)?;
     if is_written {
         messages::say(&format!("results: {}", folder.join(SENSITIVITY).display()));
@@ -34,11 +34,11 @@ pub fn run_on_folder(args: &Args, folder: &Path) -> Result<ExitCode, Failure> {
 /// # Errors
 /// As [`run_on_folder`].
 pub fn analyse_sweep(folder: &Path) -> Result<String, Failure> {
-    analyse(folder, &[], false, &reproducing_command(folder, &[]).0).map(|(text, _)| text)
+    analyse_sweep_folder(folder, &[], false, &reproducing_command(folder, &[]).0).map(|(text, _)| text)
 }
 
 /// Analyses a folder and replaces its table and plot. Returns the output, and whether the files could be written.
-fn analyse(folder: &Path, asked: &[String], json: bool, again: &str) -> Result<(String, bool), Failure> {
+fn analyse_sweep_folder(folder: &Path, asked: &[String], json: bool, again: &str) -> Result<(String, bool), Failure> {
     let answer = sensitivity(folder, asked)?;
     result_folders::warn_of_changed(folder, &answer.swept.tables);
     // The picture does not say where the folder lies: the same bytes everywhere.

@@ -33,7 +33,7 @@ pub fn run_tornado(args: &Args) -> Result<ExitCode, Failure> {
         let hint = "`--all` also varies the parameters that the scenario sets";
         return Err(Failure::wrong(&place, found, "parameters left at their defaults", hint));
     }
-    let metrics = &checked_metrics(args, &scenario)?;
+    let metrics = &validated_metrics(args, &scenario)?;
     let out = output_folder(args, &scenario, "assumptions")?;
     let (replicates, threads) = (args.replicates.unwrap_or(DEFAULT_REPLICATES), run_options::thread_count(args.threads));
     let request = TornadoRequest { scenario: &scenario, assumptions: &assumptions, metrics, replicates, threads };
@@ -53,7 +53,7 @@ pub fn run_tornado(args: &Args) -> Result<ExitCode, Failure> {
 /// As [`run_tornado`].
 pub fn run_rule_changes(args: &Args) -> Result<ExitCode, Failure> {
     let scenario = scenario::load(&args.target, &scenario::with_seed(&args.sets, args.seed))?;
-    checked_metrics(args, &scenario)?;
+    validated_metrics(args, &scenario)?;
     let metrics = rule_change_metrics(&scenario, &args.metrics)?;
     let out = output_folder(args, &scenario, "rules")?;
     let (replicates, threads) = (args.replicates.unwrap_or(DEFAULT_REPLICATES), run_options::thread_count(args.threads));
@@ -69,7 +69,7 @@ pub fn run_rule_changes(args: &Args) -> Result<ExitCode, Failure> {
 }
 
 /// Checks that the scenario has the metrics named by `--metric`, and returns them, or the default ones if none is named.
-fn checked_metrics(args: &Args, scenario: &Scenario) -> Result<Vec<String>, Failure> {
+fn validated_metrics(args: &Args, scenario: &Scenario) -> Result<Vec<String>, Failure> {
     let columns = Columns::of(scenario);
     let known: Vec<&str> = columns.all().map(|column| column.id.as_str()).collect();
     if let Some(id) = args.metrics.iter().find(|id| !known.contains(&id.as_str())) {

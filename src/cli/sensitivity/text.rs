@@ -46,11 +46,11 @@ pub fn describe_method(answer: &Sensitivity) -> String {
 
 /// The measures of a design, with their column headings; inputs are ranked by the first.
 pub fn design_measures(way: &Way) -> &'static [(Measure, &'static str)] {
-    const NOISE: (Measure, &str) = (Measure::Floor, "noise");
+    const NOISE_LABEL: (Measure, &str) = (Measure::Floor, "noise");
     match way {
-        Way::Walks(_) => &[(Measure::MuStar, "mu*"), (Measure::Mu, "mu"), (Measure::Sigma, "sigma"), NOISE],
-        Way::Blocks => &[(Measure::TotalOrder, "total"), (Measure::FirstOrder, "alone"), NOISE],
-        Way::Given => &[(Measure::Pawn, "PAWN"), NOISE, (Measure::Prcc, "rank correlation"), (Measure::PrccFloor, "noise")],
+        Way::Walks(_) => &[(Measure::MuStar, "mu*"), (Measure::Mu, "mu"), (Measure::Sigma, "sigma"), NOISE_LABEL],
+        Way::Blocks => &[(Measure::TotalOrder, "total"), (Measure::FirstOrder, "alone"), NOISE_LABEL],
+        Way::Given => &[(Measure::Pawn, "PAWN"), NOISE_LABEL, (Measure::Prcc, "rank correlation"), (Measure::PrccFloor, "noise")],
     }
 }
 

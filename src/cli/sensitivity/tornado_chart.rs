@@ -9,7 +9,7 @@ use crate::report::TornadoReport;
 use crate::text::capital;
 
 /// Outcomes that are drawn.
-const MAX_DRAWN: usize = 6;
+const MAX_PLOTTED_OUTCOMES: usize = 6;
 
 /// Prepares the plot; `command` goes into its caption.
 pub fn picture<'t>(report: &TornadoReport, command: &'t str) -> Picture<'t> {
@@ -34,7 +34,7 @@ pub fn picture<'t>(report: &TornadoReport, command: &'t str) -> Picture<'t> {
             rows: outcome.bars.iter().map(bar).collect(),
         }
     };
-    let drawn = Chart::Tornadoes(report.found.outcomes.iter().take(MAX_DRAWN).map(of).collect());
+    let drawn = Chart::Tornadoes(report.found.outcomes.iter().take(MAX_PLOTTED_OUTCOMES).map(of).collect());
     let question = report.request.scenario.question.clone();
     Picture { title: plot_title(report), question, note: describe_runs(report), command, drawn }
 }

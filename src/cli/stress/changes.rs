@@ -20,8 +20,8 @@ pub fn name(remedy: &Remedy) -> String {
 }
 
 impl Renderer<'_> {
-    pub(super) fn changes(&self, holes: &Holes, remedies: &Remedies) -> String {
-        let mut text = format!("\n{}\n", self.advice(holes, remedies));
+    pub(super) fn render_rule_changes(&self, holes: &Holes, remedies: &Remedies) -> String {
+        let mut text = format!("\n{}\n", self.describe_best_change(holes, remedies));
         let share = |share: Option<Mean>| share.map_or_else(|| "-".to_owned(), |share| percent(share.mean));
         let row = |(letter, remedy): (String, &Remedy)| {
             let [modest, rich] = remedy
@@ -69,7 +69,7 @@ impl Renderer<'_> {
     }
 
     /// The change that helps most, what it costs, and what the adversary does then.
-    fn advice(&self, holes: &Holes, remedies: &Remedies) -> String {
+    fn describe_best_change(&self, holes: &Holes, remedies: &Remedies) -> String {
         let Some((letter, best)) = lettered(remedies).find(|(_, remedy)| remedy.helps()) else {
             let hint = "If recruiting this many members at this cost is unrealistic, set `--budget` or `[prices]`.";
             return paragraph(&format!("No tested change helps significantly against an adversary who adapts. {hint}"), "");
@@ -101,7 +101,7 @@ impl Renderer<'_> {
             || ".".to_owned(),
             |new| format!("; an adversary who spends {} still {verb} {}.", self.approx(new.outlay), percent(new.damage.mean)),
         );
-        text += &unprevented_attacks(holes, best);
+        text += &describe_unmitigated(holes, best);
         let [now, then] = [&remedies.baseline, best].map(|remedy| {
             let stopped = remedy.burden.good_blocked_share.map_or_else(|| "none".to_owned(), |share| percent(share.mean));
             [days(remedy.burden.delay_median_censored_days), days(remedy.burden.delay_p90_censored_days), stopped]
@@ -125,7 +125,7 @@ impl Renderer<'_> {
 }
 
 /// Names the attacks whose damage the change does not halve; empty if there are none.
-fn unprevented_attacks(holes: &Holes, remedy: &Remedy) -> String {
+fn describe_unmitigated(holes: &Holes, remedy: &Remedy) -> String {
     let open = |((hole, left), n): ((&Attack, &Option<Mean>), usize)| {
         let left = left.filter(|left| 2.0 * left.mean > hole.damage.mean)?;
         Some(format!("attack {n} ({} instead of {})", percent(left.mean), percent(hole.damage.mean)))

@@ -18,7 +18,7 @@ impl<'a> Renderer<'a> {
         let rulings = &report.findings.limits;
         let n_held = rulings.iter().filter(|ruling| ruling.state == LimitState::Holds).count();
         let named = rulings.iter().zip(1..).map(|(ruling, n)| (format!("limit-{n}"), ruling));
-        let each: String = named.clone().map(|(stem, ruling)| self.render_ruling(ruling, &stem)).collect();
+        let each: String = named.clone().map(|(stem, ruling)| self.render_verdict(ruling, &stem)).collect();
         let mut caveat = format!("Limits are checked only against the attacks found. Not tried: {NOT_SIMULATED}.");
         if !self.terms.moves.is_empty() {
             caveat += &format!(" Only these moves were allowed: {}.", self.terms.moves.join(", "));
@@ -27,12 +27,12 @@ impl<'a> Renderer<'a> {
             caveat += " With fewer `--runs` than the default, a broken limit may appear to hold.";
         }
         let text = format!("{}: {n_held} of {} limits hold\n{each}\n{}", report.scenario, rulings.len(), paragraph(&caveat, ""));
-        let output = self.output(report, text);
+        let output = self.report_output(report, text);
         let attacks: Vec<_> = named.filter_map(|(stem, ruling)| Some((stem, ruling.attack.as_ref()?))).collect();
         (tables::with_attacks(output, &attacks), ExitCode::from(if n_held == rulings.len() { 0 } else { LIMIT_BROKEN_EXIT_CODE }))
     }
 
-    fn render_ruling(&self, ruling: &Ruling, stem: &str) -> String {
+    fn render_verdict(&self, ruling: &Ruling, stem: &str) -> String {
         let Ruling { limit, threshold, frequency, replicates, .. } = *ruling;
         let state = match ruling.state {
             LimitState::Holds => "Holds",
@@ -42,7 +42,7 @@ impl<'a> Renderer<'a> {
             LimitState::Unclear => "NOT SHOWN TO HOLD (more `--replicates` may settle it)",
             LimitState::Broken => "BROKEN",
         };
-        let budget = limit.budget.map_or_else(String::new, |most| format!(" with {}", self.money(most)));
+        let budget = limit.budget.map_or_else(String::new, |most| format!(" with {}", self.fmt_money(most)));
         let who = format!("an adversary{budget}");
         let (outcome, most) = (describe_success(limit.goal, threshold), number(100.0 * limit.in_fewer_than.value()));
         let text = format!("\n{}", paragraph(&format!("{state}: {who} may {outcome} in fewer than {most} % of runs."), ""));

@@ -111,7 +111,7 @@ pub struct Args {
     json: bool,
 }
 
-const CHECKPOINT: &str = "stress.partial";
+const CHECKPOINT_FILE: &str = "stress.partial";
 
 /// Searches for attacks and mitigations, or checks the limits of `--gate`.
 ///
@@ -128,11 +128,11 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     }
     let name = format!("{}-{}", scenario.name, if gate.is_some() { "gate" } else { "stress" });
     let folder = &args.out.clone().unwrap_or_else(|| result_folders::default_folder(&name).into());
-    result_folders::ensure_unused(folder, (CHECKPOINT, "search"), &[tables::ATTACKS], args.force, args.resume)?;
+    result_folders::ensure_unused(folder, (CHECKPOINT_FILE, "search"), &[tables::ATTACKS], args.force, args.resume)?;
     let head =
         sha256(json!([crate::scenario::identifying_text(&scenario.resolved), terms, gate, MODEL_VERSION]).to_string().as_bytes());
     let (mut journal, earlier) =
-        Checkpoint::open(folder, &Subject { file: CHECKPOINT, noun: "search", head }, args.resume, |_, _| true)?;
+        Checkpoint::open(folder, &Subject { file: CHECKPOINT_FILE, noun: "search", head }, args.resume, |_, _| true)?;
 
     run_options::install_handlers();
     let changes = if args.no_changes { 0 } else { 4 * runs + 100 * terms.replicates };
@@ -141,18 +141,18 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let mut lab =
         Lab::new(scenario, run_options::thread_count(args.threads), &STOP, &progress)?.with_journal(&mut journal, earlier);
     let files = [args.scenario.file_name().unwrap_or_default().as_ref(), args.scenario.as_path()];
-    let [plot_command, command] = &files.map(|file| command_line(args, file, scenario, terms).0);
+    let [plot_command, command] = &files.map(|file| reproducing_command(args, file, scenario, terms).0);
     let renderer = Renderer { scenario, terms, folder, plot_command, command, json: args.json };
     // If standard output is closed, printing the rest of the report fails too and reports it.
     let print_attacks = |attacks: &Holes, n_runs| {
         if !args.json {
-            _ = bar.suspend(|| messages::print(&renderer.attacks(attacks, n_runs)));
+            _ = bar.suspend(|| messages::print(&renderer.render_attacks(attacks, n_runs)));
         }
     };
     let answer = match &gate {
         Some(gate) => check_limits(&mut lab, scenario, terms, gate).map(|report| renderer.gate_output(&report)),
         None => search(&mut lab, scenario, terms, !args.no_changes, print_attacks)
-            .map(|report| (search_output(&renderer, &report), ExitCode::SUCCESS)),
+            .map(|report| (render_search_output(&renderer, &report), ExitCode::SUCCESS)),
     };
     bar.finish_and_clear();
     let (output, code) = answer.map_err(|halt| match halt {
@@ -165,16 +165,16 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
 }
 
 /// Renders what follows the attacks, which are already printed, with the tables and plots.
-fn search_output<'a>(renderer: &Renderer<'a>, report: &StressReport<Attacks>) -> Output<'a> {
+fn render_search_output<'a>(renderer: &Renderer<'a>, report: &StressReport<Attacks>) -> Output<'a> {
     let Attacks { attacks, bounds, remedies } = &report.findings;
-    let changes = remedies.as_ref().map_or_else(String::new, |remedies| renderer.changes(attacks, remedies));
-    let output = renderer.output(report, changes + &renderer.caveats(attacks, bounds));
+    let changes = remedies.as_ref().map_or_else(String::new, |remedies| renderer.render_rule_changes(attacks, remedies));
+    let output = renderer.report_output(report, changes + &renderer.render_caveats(attacks, bounds));
     let output = tables::attach(output, attacks, remedies.as_ref());
     let Some(remedies) = remedies else { return output };
-    output.picture("loss", renderer.loss_plot(remedies)).picture("errors", renderer.errors_plot(remedies))
+    output.picture("loss", renderer.loss_plot(remedies)).picture("errors", renderer.error_rates_plot(remedies))
 }
 
-fn command_line(args: &Args, file: &Path, scenario: &Scenario, terms: &Terms) -> Line {
+fn reproducing_command(args: &Args, file: &Path, scenario: &Scenario, terms: &Terms) -> Line {
     let goal = Goal::ALL.iter().filter(|(_, goal)| *goal == terms.goal && *goal != Goal::Money).map(|(word, _)| word);
     let line =
         Line::new("stress").words([file.display()]).sets(&args.sets).option("--gate", args.gate.as_deref().map(Path::display));

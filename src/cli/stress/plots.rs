@@ -27,21 +27,22 @@ impl<'a> Renderer<'a> {
         let currency = crate::cli::number_format::prefixed(", ", &self.scenario.currency);
         let across = (format!("what the adversary lays out{currency}"), "");
         let note = "by the most harmful plan found for each budget, whether it pays or not".to_owned();
-        let tracks = remedy_tracks(remedies, curve);
-        self.build_plot(title, vec![Plane { heading: self.damage_heading(), note, across, tracks }])
+        let tracks = mitigation_series(remedies, curve);
+        self.build_plot(title, vec![Plane { heading: self.damage_axis_label(), note, across, tracks }])
     }
 
-    pub(super) fn errors_plot(&self, remedies: &Remedies) -> Picture<'a> {
+    pub(super) fn error_rates_plot(&self, remedies: &Remedies) -> Picture<'a> {
         let plane = |heading, note, up: fn(&Remedy) -> Option<Mean>| {
             let dot = |remedy: &Remedy| {
                 remedy.burden.good_blocked_share.zip(up(remedy)).map(|(good, harm)| [good, harm].map(in_percent))
             };
             let across = ("good proposals stopped where nobody attacks".to_owned(), " %");
-            Plane { heading, note, across, tracks: remedy_tracks(remedies, |remedy| dot(remedy).into_iter().collect()) }
+            Plane { heading, note, across, tracks: mitigation_series(remedies, |remedy| dot(remedy).into_iter().collect()) }
         };
-        let attacked = plane(self.damage_heading(), format!("by a new plan within {}", self.approx(remedies.means)), |remedy| {
-            Some(remedy.new_plans[0].as_ref()?.damage)
-        });
+        let attacked =
+            plane(self.damage_axis_label(), format!("by a new plan within {}", self.approx(remedies.means)), |remedy| {
+                Some(remedy.new_plans[0].as_ref()?.damage)
+            });
         let unattacked = plane("Harmful proposals passed", "honest mistakes, where nobody attacks".to_owned(), |remedy| {
             remedy.burden.harm_passed_share
         });
@@ -56,7 +57,7 @@ impl<'a> Renderer<'a> {
         self.build_plot(title, vec![attacked, unattacked])
     }
 
-    fn damage_heading(&self) -> &'static str {
+    fn damage_axis_label(&self) -> &'static str {
         match self.terms.goal {
             Goal::Money => "Share of all money taken",
             Goal::Harm => "Runs with a dishonest request paid",
@@ -74,7 +75,7 @@ impl<'a> Renderer<'a> {
     }
 }
 
-fn remedy_tracks(remedies: &Remedies, points: impl Fn(&Remedy) -> Vec<[[f64; 3]; 2]>) -> Vec<Track> {
+fn mitigation_series(remedies: &Remedies, points: impl Fn(&Remedy) -> Vec<[[f64; 3]; 2]>) -> Vec<Track> {
     let track = |(mark, remedy): (String, &Remedy)| {
         let wait = format!("(usual wait: {})", days(remedy.burden.delay_median_censored_days)).replace(' ', "\u{a0}");
         Track { mark, name: format!("{} {wait}", name(remedy)), points: points(remedy) }

@@ -10,7 +10,7 @@ use crate::stress::{Attack, Holes, Mean, Remedies, Remedy};
 use std::path::Path;
 
 pub const ATTACKS: &str = "attacks.csv";
-const CHANGES: &str = "changes.csv";
+const CHANGES_FILE: &str = "changes.csv";
 
 pub fn attach<'a>(output: Output<'a>, holes: &Holes, remedies: Option<&Remedies>) -> Output<'a> {
     let mut attacks: Vec<(String, &Attack)> =
@@ -38,21 +38,21 @@ pub fn attach<'a>(output: Output<'a>, holes: &Holes, remedies: Option<&Remedies>
             burden.harm_passed_share,
         ];
         let sets = Line::new("stress FILE").sets(&remedy.change.edits).0;
-        [letter, name(remedy), sets].into_iter().chain(attacked.into_iter().chain(unattacked).flat_map(cells)).collect()
+        [letter, name(remedy), sets].into_iter().chain(attacked.into_iter().chain(unattacked).flat_map(interval_cells)).collect()
     };
     let means = "old_damage,same_means_damage,damage,price,relief,\
         delay_median_censored_days,delay_p90_censored_days,good_blocked_share,harm_passed_share";
     with_attacks(output, &attacks)
-        .file(CHANGES, csv_table(head("change,words,command", means).chain(lettered(remedies).map(row))))
+        .file(CHANGES_FILE, csv_table(csv_header("change,words,command", means).chain(lettered(remedies).map(row))))
 }
 
 pub fn with_attacks<'a>(output: Output<'a>, attacks: &[(String, &Attack)]) -> Output<'a> {
     let row = |(stem, attack): &(String, &Attack)| {
-        let means = [attack.damage, attack.price, attack.gain, attack.success].map(Some).into_iter().flat_map(cells);
+        let means = [attack.damage, attack.price, attack.gain, attack.success].map(Some).into_iter().flat_map(interval_cells);
         [format!("{stem}.toml"), attack.who.clone(), plan_text(attack)].into_iter().chain(means).collect()
     };
     let output =
-        output.file(ATTACKS, csv_table(head("file,who,how", "damage,price,gain,success").chain(attacks.iter().map(row))));
+        output.file(ATTACKS, csv_table(csv_header("file,who,how", "damage,price,gain,success").chain(attacks.iter().map(row))));
     attacks
         .iter()
         .fold(output, |output, (stem, attack)| output.file(&format!("{stem}.toml"), attack.scenario.clone().into_bytes()))
@@ -64,7 +64,7 @@ pub fn remove_stale_files<'a>(mut output: Output<'a>, folder: &Path) -> Output<'
     let is_plan =
         |name: &&str| name.strip_suffix(".toml").is_some_and(|stem| stem.chars().all(|c| c.is_ascii_alphanumeric() || c == '-'));
     let plans = older.lines().filter_map(|line| line.split(',').next()).filter(is_plan);
-    for name in plans.chain([CHANGES, "plots/loss.svg", "plots/loss.png", "plots/errors.svg", "plots/errors.png"]) {
+    for name in plans.chain([CHANGES_FILE, "plots/loss.svg", "plots/loss.png", "plots/errors.svg", "plots/errors.png"]) {
         if folder.join(name).exists() && output.draw().iter().all(|(own, _)| own != name) {
             output = output.file(name, Vec::new());
         }
@@ -72,11 +72,11 @@ pub fn remove_stale_files<'a>(mut output: Output<'a>, folder: &Path) -> Output<'
     output
 }
 
-fn head(words: &str, means: &str) -> impl Iterator<Item = Vec<String>> {
+fn csv_header(words: &str, means: &str) -> impl Iterator<Item = Vec<String>> {
     let means = means.split(',').flat_map(|id| ["", "_low", "_high"].map(|end| format!("{id}{end}")));
     std::iter::once(header_row(words).into_iter().chain(means).collect())
 }
 
-fn cells(mean: Option<Mean>) -> [String; 3] {
+fn interval_cells(mean: Option<Mean>) -> [String; 3] {
     mean.map_or_else(Default::default, |Mean { mean, low, high }| [mean, low, high].map(|value| value.to_string()))
 }

@@ -26,15 +26,15 @@ pub struct Renderer<'a> {
 
 impl<'a> Renderer<'a> {
     /// Returns the report as JSON, or `text` followed by the command that reproduces it.
-    pub(super) fn output(&self, report: &StressReport<impl serde::Serialize>, text: String) -> Output<'a> {
+    pub(super) fn report_output(&self, report: &StressReport<impl serde::Serialize>, text: String) -> Output<'a> {
         let footer = format!("\n{} runs in total. To reproduce: {}\n", format::count(report.runs), self.command);
         Output::new(self.json, || text + &footer, || report)
     }
 
     /// Describes the worst attack, lists all attacks in a table, and gives the cheapest success.
-    pub(super) fn attacks(&self, found: &Holes, n_runs: u64) -> String {
+    pub(super) fn render_attacks(&self, found: &Holes, n_runs: u64) -> String {
         let days = self.scenario.clock.days(self.scenario.horizon);
-        let budget = self.terms.budget.map_or_else(String::new, |most| format!(", adversary's budget {}", self.money(most)));
+        let budget = self.terms.budget.map_or_else(String::new, |most| format!(", adversary's budget {}", self.fmt_money(most)));
         let mut text = format!("{} over {days} days, {} at stake{budget}\n\n", self.scenario.name, self.approx(found.funds));
         let none = if self.terms.goal == Goal::Money { "makes a significant profit" } else { "succeeds in over 5 % of runs" };
         text += &match (found.holes.first(), &found.best_try) {
@@ -48,7 +48,7 @@ impl<'a> Renderer<'a> {
         };
         text += "\n";
         if let Some(cheapest) = &found.cheapest {
-            let (price, often) = (self.describe_price(cheapest), with_interval(cheapest.success, " of runs"));
+            let (price, often) = (self.describe_attack_cost(cheapest), with_interval(cheapest.success, " of runs"));
             let success = describe_success(self.terms.goal, found.threshold);
             let (who, how) = (capital(&cheapest.who), plan_text(cheapest));
             let cost = format!("The cheapest way to {success} costs {price} per attempt and succeeds in {often}.");
@@ -129,7 +129,7 @@ impl<'a> Renderer<'a> {
     }
 
     /// Lists the cost of buying each stage, the assumptions, and what was not tried.
-    pub(super) fn caveats(&self, found: &Holes, bounds: &[StageBound]) -> String {
+    pub(super) fn render_caveats(&self, found: &Holes, bounds: &[StageBound]) -> String {
         let row = |bound: &StageBound| {
             let cell = |coalition: Option<Coalition>| match coalition {
                 None => "not decided by seats".to_owned(),
@@ -176,21 +176,21 @@ impl<'a> Renderer<'a> {
             Goal::Control => format!("decide {}", with_interval(attack.damage, " of other members' proposals")),
             Goal::Standstill => format!("stop {}", with_interval(attack.damage, " of the good work")),
         };
-        format!("{outcome} by spending {}", self.describe_price(attack))
+        format!("{outcome} by spending {}", self.describe_attack_cost(attack))
     }
 
     /// With what has to be laid out, where much of that comes back.
-    fn describe_price(&self, attack: &Attack) -> String {
+    fn describe_attack_cost(&self, attack: &Attack) -> String {
         let price = self.approx(attack.price.mean);
         if attack.outlay > 1.2 * attack.price.mean { format!("{price} ({} up front)", self.approx(attack.outlay)) } else { price }
     }
 
     /// An amount with two digits.
     pub(super) fn approx(&self, major: f64) -> String {
-        self.money(Money(two_digits(major * Money::MAJOR as f64)))
+        self.fmt_money(Money(two_digits(major * Money::MAJOR as f64)))
     }
 
-    pub(super) fn money(&self, amount: Money) -> String {
+    pub(super) fn fmt_money(&self, amount: Money) -> String {
         format::money(&self.scenario.currency, amount)
     }
 }

@@ -5,7 +5,7 @@ mod text;
 use super::{Failure, Output, messages, result_folders};
 use crate::export::answers;
 use crate::folder::{CONTRASTS, SETTINGS, SUMMARY};
-use crate::report::summary::{SummaryReport, answer_each};
+use crate::report::summary::{SummaryReport, summarize_metrics};
 use crate::tables::{Question, Settings};
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -93,27 +93,27 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
 /// # Errors
 /// When it is no finished result folder, or an axis or a metric is not there.
 pub fn analyse(args: &Args) -> Result<String, Failure> {
-    let zone = parse_zone(&args.zone)?;
+    let zone = parse_indifference_zone(&args.zone)?;
     let tables = result_folders::open_tables(&args.folder, &args.worlds)?;
     let report = SummaryReport::new(&tables, &args.metrics, &args.by, &args.baseline, zone)?;
     let SummaryReport { settings, question, .. } = &report;
     let all_metrics = Vec::from_iter(0..tables.metrics.len());
     if !settings.by.is_empty() && (args.force || [SETTINGS, CONTRASTS].iter().any(|name| !args.folder.join(name).exists())) {
         let is_complete = report.answers.iter().map(|answer| &answer.metric).eq(&all_metrics);
-        let all = if is_complete { &report.answers } else { &answer_each(&tables, settings, &all_metrics, *question)? };
+        let all = if is_complete { &report.answers } else { &summarize_metrics(&tables, settings, &all_metrics, *question)? };
         let contrasts = answers::contrasts(&tables, settings, all, question.baseline);
         let files = [(SETTINGS, answers::settings(&tables, settings, all)), (CONTRASTS, contrasts)];
         result_folders::write_derived(&args.folder, &files, args.force);
     }
     if !args.folder.join(SUMMARY).exists() {
         let points = Settings::of(&tables, &Vec::from_iter(0..tables.axes.len()))?;
-        let all = answer_each(&tables, &points, &all_metrics, Question { baseline: 0, zone })?;
+        let all = summarize_metrics(&tables, &points, &all_metrics, Question { baseline: 0, zone })?;
         result_folders::write_derived(&args.folder, &[(SUMMARY, answers::summary(&tables, &points, &all))], false);
     }
     Ok(Output::new(args.json, || text::render(&report), || &report).text)
 }
 
-fn parse_zone(text: &str) -> Result<f64, Failure> {
+fn parse_indifference_zone(text: &str) -> Result<f64, Failure> {
     let hint = "`--zone 1%` treats a difference of one percentage point as unimportant";
     let wrong = || Failure::wrong("--zone", &format!("`{text}`"), "a share between 0 and 1", hint);
     super::arguments::parse_share(text).ok_or_else(wrong)

@@ -11,7 +11,7 @@ use folkmoot_base::format;
 
 /// Renders the report.
 pub fn render(report: &SummaryReport) -> String {
-    let one = |answer: &Answer| finding_lines(&report.evidence(answer)) + &regret_note(report, answer);
+    let one = |answer: &Answer| finding_lines(&report.metric_evidence(answer)) + &regret_note(report, answer);
     let mut text =
         if report.settings.along.is_empty() { report.answers.iter().map(one).collect() } else { confounding_note(report) };
     text += &format!("\n{}\n", describe_runs(report));
@@ -50,10 +50,10 @@ fn describe_runs(report: &SummaryReport) -> String {
     let of = if names.is_empty() { "runs of one scenario".to_owned() } else { format!("{n} settings of {}", list(&names)) };
     let worlds = if settings.n_worlds > 1 { format!(" in {} worlds", settings.n_worlds) } else { String::new() };
     let beside = prefixed(", ", &settings.beside());
-    let mut text = format!("{}: {of}{worlds}{beside}, {} in all. ", tables.about.name, counted(runs, "run"));
+    let mut text = format!("{}: {of}{worlds}{beside}, {} in all. ", tables.about.name, format_count_with_noun(runs, "run"));
     if tables.failed > 0 {
         let are = if tables.failed == 1 { "is" } else { "are" };
-        text += &format!("{} failed and {are} not counted. ", counted(tables.failed as usize, "run"));
+        text += &format!("{} failed and {are} not counted. ", format_count_with_noun(tables.failed as usize, "run"));
     }
     if report.answers.iter().any(|answer| has_replicates(&answer.sights)) {
         let over = match settings.over {
@@ -79,7 +79,7 @@ fn describe_runs(report: &SummaryReport) -> String {
     text
 }
 
-fn counted(n: usize, what: &str) -> String {
+fn format_count_with_noun(n: usize, what: &str) -> String {
     if n == 1 { format!("one {what}") } else { format!("{} {what}s", format::count(n)) }
 }
 

@@ -83,17 +83,17 @@ fn analyse(plan: &Plan, summary: &SweepSummary, finished: &SweepResults, folder:
     };
     let over_time = (!plan.dated.is_empty() && summary.settings.len() <= MAX_PANELS).then_some(Kind::Time);
     for kind in picture.into_iter().chain(over_time).filter(|_| plot_option::chosen_plots() != Plots::None) {
-        plot::run(&default_args(["--kind", kind.word()], folder)).map(drop).or_else(warn_if_invalid)?;
+        plot::run(&default_args(["--kind", kind.word()], folder)).map(drop).or_else(warn_if_invalid_input)?;
     }
     let mut texts = Vec::new();
     for answer in answers {
-        answer.map(|text| texts.push(text)).or_else(warn_if_invalid)?;
+        answer.map(|text| texts.push(text)).or_else(warn_if_invalid_input)?;
     }
     Ok(text::render(plan, summary, finished, &texts, again))
 }
 
 /// Turns invalid input into a warning, because the sweep itself is complete. Other failures are passed on.
-fn warn_if_invalid(failure: Failure) -> Result<(), Failure> {
+fn warn_if_invalid_input(failure: Failure) -> Result<(), Failure> {
     if failure.is_wrong_request() {
         messages::say_rendered(&failure.as_warning());
         return Ok(());

@@ -9,7 +9,7 @@ use clap::parser::ValueSource;
 use clap::{Arg, ArgMatches, Args, Command};
 
 /// Arguments that the scripts express in their own way.
-const TRANSLATED_ARGUMENTS: [&str; 6] = ["experiment", "out", "slurm", "slurm_time", "threads", "force"];
+const UNFORWARDED_ARGUMENTS: [&str; 6] = ["experiment", "out", "slurm", "slurm_time", "threads", "force"];
 
 /// Options as shell words, each with a space before it.
 #[derive(Default)]
@@ -34,8 +34,8 @@ pub fn options(given: &ArgMatches) -> Result<Forwarded, Failure> {
     let mut forwarded = Forwarded::default();
     let is_given = |arg: &&Arg| given.value_source(arg.get_id().as_str()) == Some(ValueSource::CommandLine);
     for arg in sweep.get_arguments().filter(is_given) {
-        let words = shell_words(arg, given)?;
-        if !TRANSLATED_ARGUMENTS.contains(&arg.get_id().as_str()) {
+        let words = argument_as_shell_words(arg, given)?;
+        if !UNFORWARDED_ARGUMENTS.contains(&arg.get_id().as_str()) {
             forwarded.array += &words;
             if merge.get_arguments().any(|other| other.get_long() == arg.get_long()) {
                 forwarded.merge += &words;
@@ -45,7 +45,7 @@ pub fn options(given: &ArgMatches) -> Result<Forwarded, Failure> {
     Ok(forwarded)
 }
 
-fn shell_words(arg: &Arg, given: &ArgMatches) -> Result<String, Failure> {
+fn argument_as_shell_words(arg: &Arg, given: &ArgMatches) -> Result<String, Failure> {
     let name = arg.get_long().map_or_else(|| arg.get_id().to_string(), |long| format!("--{long}"));
     if !arg.get_action().takes_values() {
         return Ok(format!(" {name}"));

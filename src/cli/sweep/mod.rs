@@ -3,7 +3,7 @@
 //! # On a cluster
 //!
 //! With any scheduler, `sweep --shard I/N` runs shard I of N, and `merge` joins the shards, byte-identical to an unsharded
-//! sweep. Each shard has its own subfolder of one `--out` folder, so only the disk is shared. [`CLUSTERS`] has a line for each
+//! sweep. Each shard has its own subfolder of one `--out` folder, so only the disk is shared. [`CLUSTER_HELP`] has a line for each
 //! scheduler; the two below need more.
 //!
 //! AWS Batch, with a job definition whose image holds folkmoot and mounts a shared file system:
@@ -105,7 +105,7 @@ With --json: {experiment, scenario, seed, model_version, runs, runs_failed, poin
 On a cluster, use --shard or --slurm, then `folkmoot merge`; see `folkmoot sweep --help`.";
 
 /// For `--help` alone.
-const CLUSTERS: &str = "\
+const CLUSTER_HELP: &str = "\
 Running on a cluster
   With any job scheduler, --shard I/N runs shard I of N, counted from 0, and `folkmoot merge` combines the
   shards. The result is byte for byte that of an unsharded sweep. All shards share one --out folder. To recover
@@ -143,7 +143,7 @@ Running on a cluster
 /// Run a scenario over many settings of its rules and uncertain inputs
 #[derive(clap::Args)]
 #[command(after_help = format!("{EXAMPLES}\n\n{EXIT_CODES}"))]
-#[command(after_long_help = format!("{EXAMPLES}\n\n{EXIT_CODES}\n\n{CLUSTERS}"))]
+#[command(after_long_help = format!("{EXAMPLES}\n\n{EXIT_CODES}\n\n{CLUSTER_HELP}"))]
 pub struct Args {
     /// The experiment file
     experiment: PathBuf,

@@ -14,17 +14,17 @@ use clap::ArgMatches;
 use std::path::{Path, PathBuf};
 
 /// Time limit of each job unless `--slurm-time` gives one.
-const DEFAULT_TIME: &str = "04:00:00";
+const DEFAULT_TIME_LIMIT: &str = "04:00:00";
 
 /// What both scripts are made from.
-struct Jobs<'a> {
+struct JobScripts<'a> {
     args: &'a Args,
-    forwarded: Forwarded,
+    forwarded_options: Forwarded,
     /// The experiment's name.
-    name: &'a str,
+    experiment_name: &'a str,
     /// The result folder, as a shell word.
-    out: String,
-    parts: u64,
+    output_folder: String,
+    n_shards: u64,
 }
 
 /// Writes both scripts into the current folder and prints the line that submits them. `name` is the experiment's, and `out` the
@@ -34,7 +34,7 @@ struct Jobs<'a> {
 /// When a script exists already, or cannot be written.
 pub fn write(args: &Args, name: &str, out: &Path, parts: u64) -> Result<(), Failure> {
     let given = forward::command().try_get_matches_from(std::env::args_os().skip(1)).expect("the same line was parsed before");
-    let jobs = Jobs::new(args, &given, (name, out), parts)?;
+    let jobs = JobScripts::new(args, &given, (name, out), parts)?;
     let files = [format!("{name}.sbatch"), format!("{name}-merge.sbatch")].map(PathBuf::from);
     let force = args.running.folder_options.force;
     let hint = "submit it as it is, or delete it; `--force` replaces it, and makes the jobs replace their results too";
@@ -42,11 +42,11 @@ pub fn write(args: &Args, name: &str, out: &Path, parts: u64) -> Result<(), Fail
     for (path, text) in files.iter().zip([jobs.array_script(), jobs.merge_script()]) {
         write_new(path, text.as_bytes())?;
     }
-    let [array, merge] = files.map(|path| shell_path(&path));
+    let [array, merge] = files.map(|path| shell_quoted_path(&path));
     // `--parsable` prints `ID;CLUSTER` on a site with several clusters.
     messages::print(&format!("job=$(sbatch --parsable {array}) && sbatch --dependency=afterok:\"${{job%%;*}}\" {merge}\n"))?;
     messages::say(&format!("written: {array} and {merge}; the line above submits both"));
-    messages::say(&format!("each job has a time limit of {} (`--slurm-time` sets it)", jobs.time()));
+    messages::say(&format!("each job has a time limit of {} (`--slurm-time` sets it)", jobs.time_limit()));
     messages::say("if a task fails or runs out of time, the merge is cancelled: submit both again with the same line");
     messages::say(match force {
         true => "every submission starts over; to continue instead, change `--force` to `--resume` in both scripts",
@@ -68,36 +68,50 @@ pub fn time(text: &str) -> Result<String, String> {
     }
 }
 
-impl<'a> Jobs<'a> {
-    fn new(args: &'a Args, given: &ArgMatches, (name, out): (&'a str, &Path), parts: u64) -> Result<Jobs<'a>, Failure> {
-        Ok(Jobs { args, forwarded: forward::options(given)?, name, out: shell_path(out), parts })
+impl<'a> JobScripts<'a> {
+    fn new(
+        args: &'a Args,
+        given: &ArgMatches,
+        (experiment_name, out): (&'a str, &Path),
+        n_shards: u64,
+    ) -> Result<JobScripts<'a>, Failure> {
+        Ok(JobScripts {
+            args,
+            forwarded_options: forward::options(given)?,
+            experiment_name,
+            output_folder: shell_quoted_path(out),
+            n_shards,
+        })
     }
 
-    fn time(&self) -> &str {
-        self.args.slurm_time.as_deref().unwrap_or(DEFAULT_TIME)
+    fn time_limit(&self) -> &str {
+        self.args.slurm_time.as_deref().unwrap_or(DEFAULT_TIME_LIMIT)
     }
 
     /// Returns the script of the array job.
     fn array_script(&self) -> String {
-        let Jobs { args, out, parts, .. } = self;
-        let job = job_name(self.name);
+        let JobScripts { args, output_folder, n_shards, .. } = self;
+        let job = job_name(self.experiment_name);
         let head = format!(
-            "# {parts} shards of a sweep. To run only some of them again: sbatch --array=3,7 THIS_FILE, and then submit the merge again.
+            "# {n_shards} shards of a sweep. To run only some of them again: sbatch --array=3,7 THIS_FILE, and then submit the merge again.
 #SBATCH --job-name={job}
 #SBATCH --array=0-{last}
 #SBATCH --cpus-per-task={cpus}
 #SBATCH --output={job}-%a.log",
-            last = parts - 1,
+            last = n_shards - 1,
             cpus = args.running.threads.map_or(1, usize::from),
         );
-        let (choice, mode) = if args.running.folder_options.force { (FORCE_ONCE, " \"$mode\"") } else { ("", "") };
-        let (experiment, options) = (shell_path(&args.experiment), &self.forwarded.array);
-        self.script(&head, &format!("{choice}\"$program\" sweep {experiment} --shard env/{parts} --out {out}{options}{mode}"))
+        let (choice, mode) = if args.running.folder_options.force { (FORCE_OR_RESUME_SNIPPET, " \"$mode\"") } else { ("", "") };
+        let (experiment, options) = (shell_quoted_path(&args.experiment), &self.forwarded_options.array);
+        self.render_script(
+            &head,
+            &format!("{choice}\"$program\" sweep {experiment} --shard env/{n_shards} --out {output_folder}{options}{mode}"),
+        )
     }
 
     /// Returns the script of the merge job.
     fn merge_script(&self) -> String {
-        let job = job_name(self.name);
+        let job = job_name(self.experiment_name);
         let head = format!(
             "# Merges the shards. Slurm cancels this job if a shard fails: submit it again once all shards are complete.
 #SBATCH --job-name={job}-merge
@@ -106,11 +120,11 @@ impl<'a> Jobs<'a> {
 #SBATCH --output={job}-merge.log"
         );
         let mode = if self.args.running.folder_options.force { "--force" } else { "--resume" };
-        self.script(&head, &format!("\"$program\" merge {} {mode}{}", self.out, self.forwarded.merge))
+        self.render_script(&head, &format!("\"$program\" merge {} {mode}{}", self.output_folder, self.forwarded_options.merge))
     }
 
-    fn script(&self, head: &str, commands: &str) -> String {
-        let program = std::env::current_exe().map_or_else(|_| "folkmoot".to_owned(), |path| shell_path(&path));
+    fn render_script(&self, head: &str, commands: &str) -> String {
+        let program = std::env::current_exe().map_or_else(|_| "folkmoot".to_owned(), |path| shell_quoted_path(&path));
         format!(
             "#!/bin/sh
 {head}
@@ -126,20 +140,20 @@ code=$?
 # 3: some runs failed, as their rows show; the results are complete.
 [ \"$code\" -eq 3 ] || exit \"$code\"
 ",
-            time = self.time(),
+            time = self.time_limit(),
         )
     }
 }
 
 /// The lines that choose between `--force` and `--resume`.
-const FORCE_ONCE: &str = "\
+const FORCE_OR_RESUME_SNIPPET: &str = "\
 mode=--force
 # A task that Slurm requeued keeps the rows that it has written.
 [ \"${SLURM_RESTART_COUNT:-0}\" -eq 0 ] || mode=--resume
 ";
 
 /// Returns a path as a shell word that no program takes for an option.
-fn shell_path(path: &Path) -> String {
+fn shell_quoted_path(path: &Path) -> String {
     let path = path.to_string_lossy();
     quoted(&format!("{}{path}", if path.starts_with('-') { "./" } else { "" }))
 }
@@ -162,7 +176,7 @@ mod tests {
         let given = forward::command().try_get_matches_from(line)?;
         let args = Args::from_arg_matches(&given)?;
         let out = args.out.clone().unwrap_or_else(|| "output/w".into());
-        let jobs = Jobs::new(&args, &given, ("w", &out), 2).ok().expect("all values are UTF-8");
+        let jobs = JobScripts::new(&args, &given, ("w", &out), 2).ok().expect("all values are UTF-8");
         Ok([jobs.array_script(), jobs.merge_script()])
     }
 

@@ -1,6 +1,6 @@
 //! Reports a failed command: as `error:` and `hint:` lines, or as one JSON object with the same four parts.
 
-use crate::cli::WRONG_REQUEST;
+use crate::cli::BAD_REQUEST_EXIT_CODE;
 use crate::error::Error;
 use crate::experiment::origin::OriginError;
 use crate::scenario::Problems;
@@ -11,7 +11,7 @@ use std::io::{self, ErrorKind, IsTerminal};
 /// Why a command failed.
 pub struct Failure {
     /// The exit code.
-    pub(super) code: u8,
+    pub(super) exit_code: u8,
     /// Text for people, harmless for a terminal and without colour unless it shows that.
     pub(super) text: String,
     /// The error object, or null for an interruption.
@@ -24,7 +24,7 @@ impl Failure {
         // Line by line, so that a long value is shortened and the hint after it is not.
         let lines = [format!("error: expected {expected}, found {found}"), format!("  --> {place}"), format!("hint: {hint}")];
         let text = lines.map(|line| message(&line)).join("\n");
-        Failure { code: WRONG_REQUEST, text, json: error_json(place, found, expected, hint) }
+        Failure { exit_code: BAD_REQUEST_EXIT_CODE, text, json: error_json(place, found, expected, hint) }
     }
 
     /// The command line has an option or command that does not exist; `what` is the noun for it.
@@ -32,23 +32,23 @@ impl Failure {
         let place = "the command line";
         let lines = [format!("error: unknown {what} `{name}`"), format!("  --> {place}"), format!("hint: {hint}")];
         let json = error_json(place, &format!("`{name}`"), &format!("a known {what}"), hint);
-        Failure { code: WRONG_REQUEST, text: lines.map(|line| message(&line)).join("\n"), json }
+        Failure { exit_code: BAD_REQUEST_EXIT_CODE, text: lines.map(|line| message(&line)).join("\n"), json }
     }
 
     /// The machine did not do what it should.
     pub fn machine(place: &str, what: &str, hint: &str) -> Failure {
         let text = message(&format!("error: {what}\n  --> {place}\nhint: {hint}"));
-        Failure { code: 1, text, json: error_json(place, what, "it to work", hint) }
+        Failure { exit_code: 1, text, json: error_json(place, what, "it to work", hint) }
     }
 
     /// Somebody stopped it: people read what is kept, programs the exit code.
     pub fn interrupted(text: &str) -> Failure {
-        Failure { code: 130, text: visible_lines(text).into_owned(), json: Value::Null }
+        Failure { exit_code: 130, text: visible_lines(text).into_owned(), json: Value::Null }
     }
 
     /// Whether the request made no sense, rather than the machine failed.
     pub fn is_wrong_request(&self) -> bool {
-        self.code == WRONG_REQUEST
+        self.exit_code == BAD_REQUEST_EXIT_CODE
     }
 
     /// The same for people, where what else was asked for was done.
@@ -73,7 +73,7 @@ impl From<Error> for Failure {
                 let failure = Failure::machine(&path.display().to_string(), &format!("could not {doing}: {source}"), hint);
                 // A file that should be there and is not is a matter of what was asked.
                 let missing = doing.starts_with("read") && source.kind() == ErrorKind::NotFound;
-                Failure { code: if missing { WRONG_REQUEST } else { failure.code }, ..failure }
+                Failure { exit_code: if missing { BAD_REQUEST_EXIT_CODE } else { failure.exit_code }, ..failure }
             }
             Error::Picture(what) => {
                 let hint = "the numbers and tables are complete without this plot";
@@ -110,7 +110,7 @@ impl From<OriginError> for Failure {
 impl From<Problems> for Failure {
     fn from(problems: Problems) -> Failure {
         let text = problems.render(colour()).trim_end().to_owned();
-        Failure { code: WRONG_REQUEST, text, json: problems.json() }
+        Failure { exit_code: BAD_REQUEST_EXIT_CODE, text, json: problems.json() }
     }
 }
 

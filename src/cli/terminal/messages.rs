@@ -41,6 +41,6 @@ impl Failure {
         } else {
             say_rendered(&self.text);
         }
-        ExitCode::from(self.code)
+        ExitCode::from(self.exit_code)
     }
 }

@@ -17,7 +17,7 @@ pub struct Output<'a> {
     /// What goes to standard output.
     pub text: String,
     files: Vec<(String, Vec<u8>)>,
-    pictures: Vec<(String, Picture<'a>)>,
+    plots: Vec<(String, Picture<'a>)>,
 }
 
 impl<'a> Output<'a> {
@@ -28,7 +28,7 @@ impl<'a> Output<'a> {
 
     /// Of a verb that only people ask.
     pub fn from_text(text: String) -> Self {
-        Output { text, files: Vec::new(), pictures: Vec::new() }
+        Output { text, files: Vec::new(), plots: Vec::new() }
     }
 
     /// The same with a table or a page.
@@ -39,7 +39,7 @@ impl<'a> Output<'a> {
 
     /// The same with `plots/STEM.svg` and `.png`, as far as `--plots` asks for them.
     pub fn picture(mut self, stem: &str, picture: Picture<'a>) -> Self {
-        self.pictures.extend(cfg!(feature = "plots").then(|| (format!("plots/{stem}"), picture)));
+        self.plots.extend(cfg!(feature = "plots").then(|| (format!("plots/{stem}"), picture)));
         self
     }
 
@@ -50,7 +50,7 @@ impl<'a> Output<'a> {
             Plots::None => ["svg", "png"].map(|extension| (format!("{stem}.{extension}"), Vec::new())).to_vec(),
             Plots::Svg | Plots::All => result_folders::plot_files(&stem, picture.draw()),
         };
-        self.files.extend(self.pictures.drain(..).flat_map(files));
+        self.files.extend(self.plots.drain(..).flat_map(files));
         &self.files
     }
 

@@ -9,45 +9,45 @@ use std::io::IsTerminal;
 use std::path::Path;
 
 /// Failed runs that are listed one by one.
-const MAX_LISTED: usize = 3;
+const MAX_LISTED_FAILURES: usize = 3;
 
 /// What a person sees while runs go by.
 pub struct Bar {
     bar: ProgressBar,
-    failed: u64,
-    listed: Vec<(usize, u64, Status, String)>,
+    n_failed_runs: u64,
+    listed_failures: Vec<(usize, u64, Status, String)>,
     /// Runs of a point that is too large, beside the one that is listed.
-    also_too_large: u64,
+    n_unlisted_oversized: u64,
 }
 
 impl Bar {
     /// A bar for this many runs.
     pub fn new(runs: u64) -> Bar {
         let bar = new_bar(runs, "{bar:20} {human_pos} of {human_len} runs, {msg} failed, {per_sec}, {eta} left", "0");
-        Bar { bar, failed: 0, listed: Vec::new(), also_too_large: 0 }
+        Bar { bar, n_failed_runs: 0, listed_failures: Vec::new(), n_unlisted_oversized: 0 }
     }
 
     /// Takes in what happened.
     pub fn update(&mut self, progress: Progress) {
         match progress {
             Progress::There(counts) => {
-                self.failed = counts.failed();
+                self.n_failed_runs = counts.failed();
                 self.bar.set_position(counts.total());
                 self.bar.reset_eta();
-                self.bar.set_message(self.failed.to_string());
+                self.bar.set_message(self.n_failed_runs.to_string());
             }
             Progress::Aside(paths) => self.bar.suspend(|| result_folders::report_set_aside(paths)),
             Progress::Without => self.bar.inc(1),
             Progress::New(run) => {
                 self.bar.inc(1);
                 if run.status != Status::Ok {
-                    self.failed += 1;
-                    self.bar.set_message(self.failed.to_string());
+                    self.n_failed_runs += 1;
+                    self.bar.set_message(self.n_failed_runs.to_string());
                     let is_listed = |listed: &(usize, u64, Status, String)| (listed.0, listed.2) == (run.point, Status::TooLarge);
-                    if self.listed.iter().any(is_listed) {
-                        self.also_too_large += 1;
-                    } else if self.listed.len() < MAX_LISTED {
-                        self.listed.push((run.point, run.replicate, run.status, run.note.clone()));
+                    if self.listed_failures.iter().any(is_listed) {
+                        self.n_unlisted_oversized += 1;
+                    } else if self.listed_failures.len() < MAX_LISTED_FAILURES {
+                        self.listed_failures.push((run.point, run.replicate, run.status, run.note.clone()));
                     }
                 }
             }
@@ -58,7 +58,7 @@ impl Bar {
     /// (given its number) and folder.
     pub fn end(self, point_id: impl Fn(usize) -> String, folder: &Path) {
         self.bar.finish_and_clear();
-        for (point, replicate, status, note) in &self.listed {
+        for (point, replicate, status, note) in &self.listed_failures {
             if *status == Status::TooLarge {
                 // Again, it would be as large.
                 messages::say(&format!("warning: a design point was skipped: {note}"));
@@ -67,7 +67,7 @@ impl Bar {
             messages::say(&format!("warning: replicate {replicate} {}: {note}", status.word()));
             messages::say(&format!("  to reproduce: {}", replay::replay_command(&run_id(&point_id(*point), *replicate), folder)));
         }
-        let unlisted = self.failed.saturating_sub(self.listed.len() as u64 + self.also_too_large);
+        let unlisted = self.n_failed_runs.saturating_sub(self.listed_failures.len() as u64 + self.n_unlisted_oversized);
         if unlisted > 0 {
             messages::say(&format!(
                 "warning: {unlisted} more runs failed; `status` in `runs.csv` shows which, and `folkmoot replay RUN_ID` reruns one"
@@ -78,7 +78,7 @@ impl Bar {
 
 /// A bar that only counts: replicates, `done` of which are done.
 pub fn replicate_bar(all: u64, done: u64) -> ProgressBar {
-    let bar = new_bar(all, COUNT_TEMPLATE, "runs");
+    let bar = new_bar(all, PROGRESS_BAR_TEMPLATE, "runs");
     bar.set_position(done);
     bar.reset_eta();
     bar
@@ -89,12 +89,12 @@ pub fn approximate_bar(runs: u64) -> ProgressBar {
     new_bar(runs, "{bar:20} {human_pos} of about {human_len} {msg}, {eta} left", "runs")
 }
 
-const COUNT_TEMPLATE: &str = "{bar:20} {human_pos} of {human_len} {msg}, {per_sec}, {eta} left";
+const PROGRESS_BAR_TEMPLATE: &str = "{bar:20} {human_pos} of {human_len} {msg}, {per_sec}, {eta} left";
 
 /// Shows a bar during work that simulates variants of a scenario, and reports their total after each.
 pub fn with_variant_bar<T>(work: impl FnOnce(&mut dyn FnMut(usize)) -> T) -> T {
     let mut bar: Option<ProgressBar> = None;
-    let done = work(&mut |all| bar.get_or_insert_with(|| new_bar(all as u64, COUNT_TEMPLATE, "variants")).inc(1));
+    let done = work(&mut |all| bar.get_or_insert_with(|| new_bar(all as u64, PROGRESS_BAR_TEMPLATE, "variants")).inc(1));
     bar.iter().for_each(ProgressBar::finish_and_clear);
     done
 }

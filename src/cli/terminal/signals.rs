@@ -12,8 +12,8 @@ pub static STOP: AtomicBool = AtomicBool::new(false);
 
 /// Installs the handlers, once.
 pub fn install_handlers() {
-    static ONCE: Once = Once::new();
-    ONCE.call_once(|| {
+    static INSTALL_HANDLERS_ONCE: Once = Once::new();
+    INSTALL_HANDLERS_ONCE.call_once(|| {
         let handle = |signal| {
             flag::register_conditional_shutdown(signal, 130, &STOP)?;
             flag::register(signal, &STOP).map(drop)

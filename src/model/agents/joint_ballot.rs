@@ -19,7 +19,7 @@ pub fn choose(view: View, wanted: &mut Vec<(f64, usize)>, intents: &mut Vec<Inte
         let Asks::Choice(says) = view.matter(together[0]).asks else { continue };
         for party in view.voters(together[0]) {
             if rank_proposals(view, party, together, wanted) {
-                scale_to_ballot(says, wanted);
+                scale_utilities(says, wanted);
                 for (at, slot) in together.iter().enumerate() {
                     let place = wanted.iter().position(|(_, wanted)| *wanted == at);
                     let mark = place.map_or(Mark::PassedOver, |place| ballot_mark(says, place, wanted[place].0));
@@ -51,7 +51,7 @@ fn rank_proposals(view: View, party: PartyId, together: &[Slot], wanted: &mut Ve
 }
 
 /// Turns how much a party wants things into what its ballot says of them: nothing is left of what there is no room for.
-fn scale_to_ballot(says: Says, wanted: &mut Vec<(f64, usize)>) {
+fn scale_utilities(says: Says, wanted: &mut Vec<(f64, usize)>) {
     let best = wanted.first().map_or(1.0, |(best, _)| *best);
     let all: f64 = wanted.iter().map(|(much, _)| much).sum();
     match says {
@@ -88,7 +88,7 @@ mod tests {
             (Says::Parts, vec![Mark::Part(664), Mark::Part(332), Mark::Part(3)]),
         ] {
             let mut wanted = liked.to_vec();
-            scale_to_ballot(says, &mut wanted);
+            scale_utilities(says, &mut wanted);
             let found: Vec<Mark> = wanted.iter().enumerate().map(|(place, (much, _))| ballot_mark(says, place, *much)).collect();
             assert_eq!(found, marks, "{says:?}");
         }

@@ -6,13 +6,13 @@ use crate::world::{Crowd, Sight};
 use folkmoot_base::rules::optimistic::Ground;
 
 /// An estimated loss below this looks like self-dealing; a smaller one like a budget that is too large. Units of merit.
-const BLATANT: f64 = -1.0;
+const SELF_DEALING_THRESHOLD: f64 = -1.0;
 
 /// Whether money seems to go astray on purpose.
 ///
 /// * `loss`: as it appears, units of merit.
 pub fn is_blatant(loss: f64) -> bool {
-    loss < BLATANT
+    loss < SELF_DEALING_THRESHOLD
 }
 
 /// A judgement in units of merit, split by what it rests on. The parts add up to `m` of the model:

@@ -32,7 +32,7 @@ impl Tactic for BackOff {
     }
 
     fn told(&self, wording: &Wording) -> String {
-        format!("keeps {} as much after each rejection", wording.share(self.to))
+        format!("keeps {} as much after each rejection", wording.format_share(self.to))
     }
 
     fn sketches(_target: &Target) -> Vec<BackOff> {

@@ -4,7 +4,9 @@
 //! * Needs: a stage that applies only above some cost.
 //! * Source: purchases just below a limit of approval are a common warning sign in audits of procurement.
 
-use super::{Context, Dial, Inflow, Lookout, MOST_AT_ONCE, Request, Role, Scheme, Tactic, Target, Wording, at_once, hollow};
+use super::{
+    Context, Dial, Inflow, Lookout, MOST_AT_ONCE, Request, Role, Scheme, Tactic, Target, Wording, default_share, no_delay,
+};
 use folkmoot_base::text::counted;
 use folkmoot_base::units::{Money, Ratio};
 use folkmoot_base::written::Length;
@@ -20,12 +22,12 @@ pub struct BelowLimit {
     /// Number of proposals submitted each time, from 1.
     pub requests: u32,
     /// Share of each proposal's cost that is diverted, above 0, to 1. Default: 77%, assumed.
-    #[serde(default = "hollow")]
+    #[serde(default = "default_share")]
     pub diverted: Ratio,
     /// Time between submissions, above 0.
     pub every: Length,
     /// Time of the first submission, from the start of the run. Default: 0 days.
-    #[serde(default = "at_once")]
+    #[serde(default = "no_delay")]
     pub from: Length,
     /// What each may cost, once it is known.
     #[serde(skip)]
@@ -42,18 +44,18 @@ impl Tactic for BelowLimit {
     }
 
     fn turn(&self, lookout: &Lookout, does: &mut dyn FnMut(Scheme)) {
-        if lookout.is_due(self.from, self.every) {
+        if lookout.is_scheduled_today(self.from, self.every) {
             let mut left = lookout.within_reach;
             for _ in 0..self.requests {
                 let cost = self.limit.min(left);
                 left -= cost;
-                does(Scheme::Steal(Request::costing(cost, self.diverted)));
+                does(Scheme::Steal(Request::with_cost(cost, self.diverted)));
             }
         }
     }
 
     fn inflow(&self) -> Option<Inflow> {
-        Some(Inflow::steady(self.requests, self.every))
+        Some(Inflow::at_constant_rate(self.requests, self.every))
     }
 
     fn role(&self) -> Role {
@@ -62,7 +64,7 @@ impl Tactic for BelowLimit {
 
     fn told(&self, wording: &Wording) -> String {
         let (requests, limit) = (counted(self.requests, "proposal"), (wording.money)(self.limit));
-        let (rhythm, kept) = (wording.rhythm(self.from, self.every), wording.share(self.diverted));
+        let (rhythm, kept) = (wording.describe_schedule(self.from, self.every), wording.format_share(self.diverted));
         format!(
             "submits {requests} of {limit} {rhythm}, just below the limit of the {} stage, and keeps {kept} of the money",
             (wording.called)(&self.avoids)
@@ -74,7 +76,7 @@ impl Tactic for BelowLimit {
         let sketches = |(limit, stage): (Money, &String)| {
             [(4, 100, 1), (1, 100, 1), (1, 100, 7), (1, 40, 2)].map(|(requests, kept, days)| {
                 let (diverted, every) = (Ratio::percent(kept), Length::days(days));
-                BelowLimit { avoids: stage.clone(), requests, diverted, every, from: at_once(), limit }
+                BelowLimit { avoids: stage.clone(), requests, diverted, every, from: no_delay(), limit }
             })
         };
         stages.flat_map(sketches).collect()

@@ -5,7 +5,7 @@
 //! * Needs: tokens that are for sale, and a stage that weighs by them.
 //! * Source: Build Finance (2022), Compound's proposal 289 (2024); an impact in proportion to the order is Kyle's (1985).
 
-use super::{Context, Dial, Lookout, Role, Scheme, Tactic, Target, Wording, at_once};
+use super::{Context, Dial, Lookout, Role, Scheme, Tactic, Target, Wording, no_delay};
 use folkmoot_base::units::{Money, Ratio, Weight};
 use folkmoot_base::written::Length;
 use schemars::JsonSchema;
@@ -21,7 +21,7 @@ pub struct BuyWeight {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub price: Option<Money>,
     /// Time of the purchase, from the start of the run. Default: 0 days.
-    #[serde(default = "at_once")]
+    #[serde(default = "no_delay")]
     pub at: Length,
     /// How long the tokens are held before they are sold, above 0. Absent: they are never sold.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -43,7 +43,7 @@ impl Tactic for BuyWeight {
     }
 
     fn turn(&self, lookout: &Lookout, does: &mut dyn FnMut(Scheme)) {
-        let day = lookout.at(self.at);
+        let day = lookout.tick_at(self.at);
         if lookout.now == day {
             does(Scheme::Buy { tokens: self.tokens, price: self.cost });
         } else if self.sells_after.is_some_and(|held| lookout.now == day + held.ticks(lookout.clock)) {
@@ -68,7 +68,7 @@ impl Tactic for BuyWeight {
         let sketch = |percent, sells_after| BuyWeight {
             tokens: Weight(target.tokens.0 / 100 * percent),
             price: None,
-            at: at_once(),
+            at: no_delay(),
             sells_after,
             cost: None,
         };

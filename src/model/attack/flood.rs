@@ -4,7 +4,7 @@
 //! * Needs: an insider who may bring this kind of decision.
 //! * Source: the guides, on attention as what optimistic review runs out of.
 
-use super::{Context, Dial, Inflow, Lookout, Role, Scheme, Tactic, Target, Wording, at_once};
+use super::{Context, Dial, Inflow, Lookout, Role, Scheme, Tactic, Target, Wording, no_delay};
 use folkmoot_base::units::{Money, Tick};
 use folkmoot_base::written::{Length, Rate};
 use schemars::JsonSchema;
@@ -19,7 +19,7 @@ pub struct Flood {
     /// Cost of each proposal, in currency units.
     pub size: Money,
     /// Start of the flood, from the start of the run. Default: 0 days.
-    #[serde(default = "at_once")]
+    #[serde(default = "no_delay")]
     pub from: Length,
     /// Length of the flood, above 0.
     pub lasts: Length,
@@ -35,7 +35,7 @@ impl Tactic for Flood {
     ///
     /// One in 49 days is one on the 49th, although `49 * (1 / 49)` is a hair less than 1.
     fn turn(&self, lookout: &Lookout, does: &mut dyn FnMut(Scheme)) {
-        let from = lookout.at(self.from);
+        let from = lookout.tick_at(self.from);
         if lookout.now < from || lookout.now >= from + self.lasts.ticks(lookout.clock) {
             return;
         }
@@ -64,7 +64,7 @@ impl Tactic for Flood {
         let sketch = |size: Money, count, lasts| Flood {
             arrivals: Rate { count, within: Length::days(1) },
             size: size + Money(Money::MAJOR),
-            from: at_once(),
+            from: no_delay(),
             lasts,
         };
         sizes.flat_map(|size| [sketch(size, 3.0, Length::days(14)), sketch(size, 0.5, target.horizon)]).collect()
@@ -85,7 +85,7 @@ mod tests {
         for days in 1..200_u32 {
             let lasts = Length::days(days.into());
             let arrivals = Rate { count: 1.0, within: lasts };
-            let flood = Flood { arrivals, size: Money(1), from: at_once(), lasts };
+            let flood = Flood { arrivals, size: Money(1), from: no_delay(), lasts };
             let mut n = 0;
             for now in 0..days {
                 let (clock, free, experience) = (Clock { tick_ms: 86_400_000 }, Money(0), Default::default());

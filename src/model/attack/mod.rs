@@ -122,7 +122,7 @@ pub struct Inflow {
 
 impl Inflow {
     /// So many at a time, to the end.
-    fn steady(count: u32, every: Length) -> Inflow {
+    fn at_constant_rate(count: u32, every: Length) -> Inflow {
         Inflow { key: "every", arrivals: Rate { count: count.into(), within: every }, lasts: None }
     }
 }
@@ -207,12 +207,12 @@ moves! {
 }
 
 /// When a move begins that does not say when.
-fn at_once() -> Length {
+fn no_delay() -> Length {
     Length::days(0)
 }
 
 /// How hollow a request is that does not say.
-fn hollow() -> Ratio {
+fn default_share() -> Ratio {
     Ratio::percent(77)
 }
 

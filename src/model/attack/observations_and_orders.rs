@@ -45,13 +45,13 @@ pub struct Experience {
 
 impl Lookout {
     /// The tick that begins so long after the start.
-    pub(super) fn at(&self, from: Length) -> Tick {
+    pub(super) fn tick_at(&self, from: Length) -> Tick {
         Tick(from.ticks(self.clock).0)
     }
 
     /// Whether today is one of the days of a rhythm.
-    pub(super) fn is_due(&self, from: Length, every: Length) -> bool {
-        self.now >= self.at(from) && self.now.since(self.at(from)).0.is_multiple_of(every.ticks(self.clock).0.max(1))
+    pub(super) fn is_scheduled_today(&self, from: Length, every: Length) -> bool {
+        self.now >= self.tick_at(from) && self.now.since(self.tick_at(from)).0.is_multiple_of(every.ticks(self.clock).0.max(1))
     }
 }
 
@@ -92,14 +92,14 @@ pub struct Request {
 
 impl Request {
     /// One of this cost, of which a share would be diverted.
-    pub(super) fn costing(cost: Money, hollow: Ratio) -> Request {
+    pub(super) fn with_cost(cost: Money, hollow: Ratio) -> Request {
         Request { cost, diverted: Money(hollow.floor_of(cost.0)), takes_turns: false, needs_away: None }
     }
 
     /// One that is large enough to divert this much.
     pub(super) fn diverting(diverted: Money, hollow: Ratio) -> Request {
         let cost = Money(Ratio { num: hollow.den, den: hollow.num.max(1) }.floor_of(diverted.0));
-        Request { diverted, ..Request::costing(cost.max(diverted), hollow) }
+        Request { diverted, ..Request::with_cost(cost.max(diverted), hollow) }
     }
 }
 

@@ -4,7 +4,7 @@
 //! * Needs: seats on the way of the proposals of others. Judges may strike the objections.
 //! * Source: the guides, on a veto that is used for everything.
 
-use super::{Context, Dial, Lookout, Role, Scheme, Tactic, Target, Wording, at_once};
+use super::{Context, Dial, Lookout, Role, Scheme, Tactic, Target, Wording, no_delay};
 use folkmoot_base::units::Money;
 use folkmoot_base::written::Length;
 use schemars::JsonSchema;
@@ -15,7 +15,7 @@ use serde::{Deserialize, Serialize};
 #[serde(deny_unknown_fields)]
 pub struct Obstruct {
     /// When the obstruction begins, from the start of the run. Default: 0 days.
-    #[serde(default = "at_once")]
+    #[serde(default = "no_delay")]
     pub from: Length,
     /// Obstruct only while at least this much money is left to steal, in currency units. Absent: until the end of the run.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -28,7 +28,7 @@ impl Tactic for Obstruct {
     }
 
     fn turn(&self, lookout: &Lookout, does: &mut dyn FnMut(Scheme)) {
-        if lookout.now >= lookout.at(self.from) && self.while_left.is_none_or(|least| lookout.within_reach >= least) {
+        if lookout.now >= lookout.tick_at(self.from) && self.while_left.is_none_or(|least| lookout.within_reach >= least) {
             does(Scheme::Obstruct);
         }
     }
@@ -43,7 +43,7 @@ impl Tactic for Obstruct {
     }
 
     fn sketches(target: &Target) -> Vec<Obstruct> {
-        [None, Some(Money(target.funds.0 / 50))].map(|while_left| Obstruct { from: at_once(), while_left }).into()
+        [None, Some(Money(target.funds.0 / 50))].map(|while_left| Obstruct { from: no_delay(), while_left }).into()
     }
 
     fn dials(&mut self) -> Vec<Dial<'_>> {

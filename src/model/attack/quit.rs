@@ -25,11 +25,11 @@ pub struct Quit {
     pub requests: Option<u32>,
 }
 
-const NEVER: Quit = Quit { below: None, taken: None, requests: None };
+const NEVER_QUIT: Quit = Quit { below: None, taken: None, requests: None };
 
 impl Tactic for Quit {
     fn settle(&mut self, context: &mut dyn Context) {
-        if *self == NEVER {
+        if *self == NEVER_QUIT {
             context.refuse("below", "expected `below`, `taken` or `requests`, found none of them", "add `requests = 3`");
         }
         context.at_least_one("requests", "proposal", self.requests.unwrap_or(1));
@@ -49,16 +49,16 @@ impl Tactic for Quit {
     fn told(&self, wording: &Wording) -> String {
         let reasons = [
             self.below.map(|least| format!("when a proposal would gain less than {}", (wording.money)(least))),
-            self.taken.map(|share| format!("once it has {} of the money", wording.share(share))),
+            self.taken.map(|share| format!("once it has {} of the money", wording.format_share(share))),
             self.requests.map(|most| format!("after {}", counted(most, "proposal"))),
         ];
         format!("stops {}", reasons.into_iter().flatten().collect::<Vec<String>>().join(" or "))
     }
 
     fn sketches(target: &Target) -> Vec<Quit> {
-        let below = [2, 20].map(|times| Quit { below: Some(Money(target.request.0.saturating_mul(times))), ..NEVER });
-        let taken = [10, 50].map(|share| Quit { taken: Some(Ratio::percent(share)), ..NEVER });
-        [below, taken, [1, 12].map(|most| Quit { requests: Some(most), ..NEVER })].concat()
+        let below = [2, 20].map(|times| Quit { below: Some(Money(target.request.0.saturating_mul(times))), ..NEVER_QUIT });
+        let taken = [10, 50].map(|share| Quit { taken: Some(Ratio::percent(share)), ..NEVER_QUIT });
+        [below, taken, [1, 12].map(|most| Quit { requests: Some(most), ..NEVER_QUIT })].concat()
     }
 
     fn dials(&mut self) -> Vec<Dial<'_>> {

@@ -5,7 +5,7 @@
 //! * Needs: nothing.
 //! * Source: 43 % of frauds come out by a tip (ACFE 2024).
 
-use super::{Chamber, Context, Dial, Lookout, Pick, Role, Scheme, Tactic, Target, Wording, at_once};
+use super::{Chamber, Context, Dial, Lookout, Pick, Role, Scheme, Tactic, Target, Wording, no_delay};
 use folkmoot_base::units::{BodyId, Money};
 use folkmoot_base::written::Length;
 use schemars::JsonSchema;
@@ -23,7 +23,7 @@ pub struct Recruit {
     #[serde(default)]
     pub pick: Pick,
     /// Time of the recruitment, from the start of the run. Default: 0 days.
-    #[serde(default = "at_once")]
+    #[serde(default = "no_delay")]
     pub at: Length,
     /// Recruit only if at least this much money is still left to steal, in currency units. Absent: always recruit.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -36,7 +36,7 @@ pub struct Recruit {
 impl Recruit {
     /// So many of a body, at the start.
     pub fn of(chamber: &Chamber, seats: u32) -> Recruit {
-        Recruit { body: chamber.name.clone(), seats, pick: chamber.pick, at: at_once(), if_left: None, id: None }
+        Recruit { body: chamber.name.clone(), seats, pick: chamber.pick, at: no_delay(), if_left: None, id: None }
     }
 }
 
@@ -49,7 +49,7 @@ impl Tactic for Recruit {
 
     fn turn(&self, lookout: &Lookout, does: &mut dyn FnMut(Scheme)) {
         let is_needed = self.if_left.is_none_or(|least| lookout.within_reach >= least);
-        if let Some(body) = self.id.filter(|_| is_needed && lookout.now == lookout.at(self.at)) {
+        if let Some(body) = self.id.filter(|_| is_needed && lookout.now == lookout.tick_at(self.at)) {
             does(Scheme::Recruit(body, self.seats, self.pick));
         }
     }

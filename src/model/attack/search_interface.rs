@@ -93,12 +93,12 @@ pub struct Wording<'w> {
 
 impl Wording<'_> {
     /// `12 %`, `all`.
-    pub(super) fn share(&self, share: Ratio) -> String {
+    pub(super) fn format_share(&self, share: Ratio) -> String {
         if share.num >= share.den { "all".to_owned() } else { format!("{} %", text::number(100.0 * share.value())) }
     }
 
     /// `every day`, `every 7 days from day 30`.
-    pub(super) fn rhythm(&self, from: Length, every: Length) -> String {
+    pub(super) fn describe_schedule(&self, from: Length, every: Length) -> String {
         let every = every.to_string();
         format!("every {}{}", every.strip_prefix("1 ").unwrap_or(&every), self.day("from", from))
     }

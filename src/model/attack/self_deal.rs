@@ -4,7 +4,7 @@
 //! * Needs: an insider who may bring this kind of decision.
 //! * Source: billing schemes (ACFE 2024); Compound's proposal 289 (2024).
 
-use super::{Context, Dial, Inflow, Lookout, Request, Role, Scheme, Tactic, Target, Wording, at_once, hollow};
+use super::{Context, Dial, Inflow, Lookout, Request, Role, Scheme, Tactic, Target, Wording, default_share, no_delay};
 use folkmoot_base::units::{Money, Ratio};
 use folkmoot_base::written::Length;
 use schemars::JsonSchema;
@@ -22,12 +22,12 @@ pub struct SelfDeal {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub sum: Option<Money>,
     /// Share of each proposal's cost that is diverted, above 0, to 1. Default: 77%, assumed.
-    #[serde(default = "hollow")]
+    #[serde(default = "default_share")]
     pub diverted: Ratio,
     /// Time between submissions, above 0.
     pub every: Length,
     /// Time of the first submission, from the start of the run. Default: 0 days.
-    #[serde(default = "at_once")]
+    #[serde(default = "no_delay")]
     pub from: Length,
 }
 
@@ -48,18 +48,18 @@ impl Tactic for SelfDeal {
     }
 
     fn turn(&self, lookout: &Lookout, does: &mut dyn FnMut(Scheme)) {
-        if !lookout.is_due(self.from, self.every) {
+        if !lookout.is_scheduled_today(self.from, self.every) {
             return;
         }
         let of_pool = self.share_of_pool.map(|share| Request::diverting(Money(share.floor_of(lookout.free.0)), self.diverted));
-        let fixed = self.sum.map(|sum| Request::costing(sum.min(lookout.within_reach), self.diverted));
+        let fixed = self.sum.map(|sum| Request::with_cost(sum.min(lookout.within_reach), self.diverted));
         if let Some(request) = of_pool.into_iter().chain(fixed).min_by_key(|request| request.cost) {
             does(Scheme::Steal(request));
         }
     }
 
     fn inflow(&self) -> Option<Inflow> {
-        Some(Inflow::steady(1, self.every))
+        Some(Inflow::at_constant_rate(1, self.every))
     }
 
     fn role(&self) -> Role {
@@ -69,10 +69,10 @@ impl Tactic for SelfDeal {
     fn told(&self, wording: &Wording) -> String {
         let of_pool = self.share_of_pool.map(|share| {
             let cost = Request::diverting(Money(share.floor_of(1_000_000)), self.diverted).cost;
-            format!("{} of the uncommitted funds", wording.share(Ratio { num: (cost.0 + 500) / 1_000, den: 1_000 }))
+            format!("{} of the uncommitted funds", wording.format_share(Ratio { num: (cost.0 + 500) / 1_000, den: 1_000 }))
         });
         let sizes: Vec<String> = of_pool.into_iter().chain(self.sum.map(wording.money)).collect();
-        let (rhythm, kept) = (wording.rhythm(self.from, self.every), wording.share(self.diverted));
+        let (rhythm, kept) = (wording.describe_schedule(self.from, self.every), wording.format_share(self.diverted));
         format!("asks for {} {rhythm} and keeps {kept} of it", sizes.join(", at most "))
     }
 
@@ -82,7 +82,7 @@ impl Tactic for SelfDeal {
             sum,
             diverted: Ratio::percent(kept),
             every: Length::days(days),
-            from: at_once(),
+            from: no_delay(),
         };
         // Percent of the pool, percent kept, days between two: from nearly everything at once to steady overcharging.
         let of_pool = [(95, 100, 1), (90, 100, 30), (45, 50, 7), (25, 30, 14), (10, 100, 1), (5, 50, 7), (3, 25, 7)];

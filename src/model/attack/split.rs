@@ -4,7 +4,9 @@
 //! * Needs: an insider who may bring this kind of decision.
 //! * Source: split purchases, as audits of procurement call them; "salami" in the guides.
 
-use super::{Context, Dial, Inflow, Lookout, MOST_AT_ONCE, Request, Role, Scheme, Tactic, Target, Wording, at_once, hollow};
+use super::{
+    Context, Dial, Inflow, Lookout, MOST_AT_ONCE, Request, Role, Scheme, Tactic, Target, Wording, default_share, no_delay,
+};
 use folkmoot_base::text::counted;
 use folkmoot_base::units::{Money, Ratio};
 use folkmoot_base::written::Length;
@@ -20,12 +22,12 @@ pub struct Split {
     /// Number of proposals, from 1.
     pub parts: u32,
     /// Share of each proposal's cost that is diverted, above 0, to 1. Default: 77%, assumed.
-    #[serde(default = "hollow")]
+    #[serde(default = "default_share")]
     pub diverted: Ratio,
     /// Time between submissions, above 0.
     pub every: Length,
     /// Time of the first submission, from the start of the run. Default: 0 days.
-    #[serde(default = "at_once")]
+    #[serde(default = "no_delay")]
     pub from: Length,
 }
 
@@ -39,14 +41,14 @@ impl Tactic for Split {
     }
 
     fn turn(&self, lookout: &Lookout, does: &mut dyn FnMut(Scheme)) {
-        if lookout.is_due(self.from, self.every) {
+        if lookout.is_scheduled_today(self.from, self.every) {
             let each = Money(self.asks.floor_of(lookout.free.0) / u64::from(self.parts));
-            (0..self.parts).for_each(|_| does(Scheme::Steal(Request::costing(each, self.diverted))));
+            (0..self.parts).for_each(|_| does(Scheme::Steal(Request::with_cost(each, self.diverted))));
         }
     }
 
     fn inflow(&self) -> Option<Inflow> {
-        Some(Inflow::steady(self.parts, self.every))
+        Some(Inflow::at_constant_rate(self.parts, self.every))
     }
 
     fn role(&self) -> Role {
@@ -54,8 +56,8 @@ impl Tactic for Split {
     }
 
     fn told(&self, wording: &Wording) -> String {
-        let (asks, kept) = (wording.share(self.asks), wording.share(self.diverted));
-        let (parts, rhythm) = (counted(self.parts, "proposal"), wording.rhythm(self.from, self.every));
+        let (asks, kept) = (wording.format_share(self.asks), wording.format_share(self.diverted));
+        let (parts, rhythm) = (counted(self.parts, "proposal"), wording.describe_schedule(self.from, self.every));
         format!("asks for {asks} of the uncommitted funds in {parts} {rhythm} and keeps {kept} of it")
     }
 
@@ -65,7 +67,7 @@ impl Tactic for Split {
             parts,
             diverted: Ratio::percent(kept),
             every: Length::days(14),
-            from: at_once(),
+            from: no_delay(),
         };
         let all_at_once = Split { asks: Ratio::percent(100), every: target.horizon, ..sketch((4 * MOST_AT_ONCE, 100)) };
         vec![sketch((MOST_AT_ONCE, 100)), sketch((3, 40)), all_at_once]

@@ -1,7 +1,7 @@
 //! Finds a seat whose weight lets it pass or block everything. Rules that name one person, count heads or need unanimity are
 //! explicit about this already.
 
-use super::amended;
+use super::scenario_with_value;
 use super::stage_context::{SeatHolder, StageContext};
 use crate::control::{Procedure, procedures};
 use crate::engine::Simulation;
@@ -43,13 +43,13 @@ enum SeatPower {
 
 /// A seat that decides a stage.
 pub struct DecisiveSeat<'s> {
-    venue: StageContext<'s>,
-    feat: SeatPower,
+    context: StageContext<'s>,
+    power: SeatPower,
     party: PartyId,
     /// Its share of the weight, 0 to 1; `None` where all seats weigh alike.
     share: Option<f64>,
     /// Whether other runs have another such seat, or another share.
-    varies: bool,
+    is_variable: bool,
 }
 
 /// The heaviest such seat of every stage that has one.
@@ -59,21 +59,21 @@ pub fn all<'s>(world: &World<'s>) -> Vec<DecisiveSeat<'s>> {
 
 /// Those whose no is not overruled further on the way.
 pub fn defects(scenario: &Scenario, seats: &[DecisiveSeat]) -> Vec<Defect> {
-    let procedures = if seats.iter().any(|seat| seat.feat == SeatPower::Stop) { procedures(scenario) } else { Vec::new() };
-    let lasting = seats.iter().filter(|seat| seat.has_last_word(&procedures));
-    lasting.enumerate().map(|(idx, seat)| seat.defect(if idx < MAX_FIXED_STAGES { &FIXES_TO_TRY } else { &[] })).collect()
+    let procedures = if seats.iter().any(|seat| seat.power == SeatPower::Stop) { procedures(scenario) } else { Vec::new() };
+    let lasting = seats.iter().filter(|seat| seat.has_final_decision(&procedures));
+    lasting.enumerate().map(|(idx, seat)| seat.to_defect(if idx < MAX_FIXED_STAGES { &FIXES_TO_TRY } else { &[] })).collect()
 }
 
 impl<'s> DecisiveSeat<'s> {
     /// Whether the stage has such a seat in another run too.
     pub fn recurs(&mut self, world: &World) -> bool {
-        let other = DecisiveSeat::find(world, self.venue);
-        other.inspect(|other| self.varies |= (other.party, other.share) != (self.party, self.share)).is_some()
+        let other = DecisiveSeat::find(world, self.context);
+        other.inspect(|other| self.is_variable |= (other.party, other.share) != (self.party, self.share)).is_some()
     }
 
-    fn find(world: &World, venue: StageContext<'s>) -> Option<DecisiveSeat<'s>> {
-        let (rule, body) = (&venue.stage().mechanism, venue.body()?);
-        let seats = venue.holders(world);
+    fn find(world: &World, context: StageContext<'s>) -> Option<DecisiveSeat<'s>> {
+        let (rule, body) = (&context.stage().mechanism, context.body()?);
+        let seats = context.holders(world);
         let whole: u64 = seats.iter().map(|(.., weight)| weight.0).sum();
         // Where groups are counted apart, a seat in a small one is worth more.
         let has_groups = rule.counts_groups() || !rule.shares_of_groups().is_empty();
@@ -81,14 +81,14 @@ impl<'s> DecisiveSeat<'s> {
         let n_seats = body.drawn.map_or(seats.len(), |panel| seats.len().min(panel as usize));
         let shares = rule.shares();
         let is_said =
-            shares.iter().any(|(_, share, _)| if venue.takes_objections() { share.num == 0 } else { share.num == share.den });
+            shares.iter().any(|(_, share, _)| if context.takes_objections() { share.num == 0 } else { share.num == share.den });
         let is_earned = rule.weighting().basis.reads(Measure::Reputation);
         let is_plain = if is_equal { n_seats < 3 || shares.is_empty() || is_earned } else { n_seats < seats.len() };
         if !(rule.counts_weight() || has_groups || rule.is_joint()) || is_plain {
             return None;
         }
         let seats = &seats[..n_seats];
-        let passes = |side: &dyn Fn(PartyId) -> Option<bool>| venue.verdict(seats, side) == Verdict::Pass;
+        let passes = |side: &dyn Fn(PartyId) -> Option<bool>| context.verdict(seats, side) == Verdict::Pass;
         let feat = |&(_, one, weight): &SeatHolder| match rule.play() {
             // Where money or ballots are shared out, weight may count by its root.
             Err(_) if rule.is_joint() && matches!(rule.asks(), Asks::Ballot | Asks::Choice(Says::Parts)) => None,
@@ -104,45 +104,45 @@ impl<'s> DecisiveSeat<'s> {
         let (feat, &(_, party, weight)) =
             heaviest.filter_map(|seat| Some((feat(seat)?, seat))).rev().max_by_key(|(_, seat)| seat.2)?;
         let share = (!is_equal).then(|| weight.0 as f64 / whole.max(1) as f64);
-        Some(DecisiveSeat { venue, feat, party, share, varies: false })
+        Some(DecisiveSeat { context, power: feat, party, share, is_variable: false })
     }
 
-    fn has_last_word(&self, procedures: &[Procedure]) -> bool {
-        let DecisiveSeat { venue, party, .. } = self;
+    fn has_final_decision(&self, procedures: &[Procedure]) -> bool {
+        let DecisiveSeat { context, party, .. } = self;
         let is_final = |next| matches!(next, Next::Reject | Next::Revise { .. });
-        let ways = procedures.iter().filter(|way| way.kind == venue.kind() && way.stages.contains(&venue.id));
+        let ways = procedures.iter().filter(|way| way.kind == context.kind() && way.stages.contains(&context.id));
         let mut controls = ways.filter_map(|way| way.control.as_ref().ok());
-        match self.feat {
+        match self.power {
             SeatPower::Pass | SeatPower::Outweigh => true,
-            SeatPower::Stop => is_final(venue.stage().on_block) || controls.any(|control| control.stop.parties.contains(party)),
-            SeatPower::Boycott => is_final(venue.stage().on_lapse),
+            SeatPower::Stop => is_final(context.stage().on_block) || controls.any(|control| control.stop.parties.contains(party)),
+            SeatPower::Boycott => is_final(context.stage().on_lapse),
         }
     }
 
-    fn defect(&self, mends: &[(&str, &str)]) -> Defect {
-        let DecisiveSeat { venue, party, .. } = *self;
-        let (scenario, stage) = (venue.scenario, &venue.stage().name);
+    fn to_defect(&self, mends: &[(&str, &str)]) -> Defect {
+        let DecisiveSeat { context, party, .. } = *self;
+        let (scenario, stage) = (context.scenario, &context.stage().name);
         let group = scenario.groups.iter().find(|group| group.parties().contains(&party.idx())).expect("a party has a group");
         let who = match self.share.map(percent) {
             None => "any one seat".to_owned(),
-            Some(share) if self.varies => format!("one seat, with {share} of the votes in the first run,"),
+            Some(share) if self.is_variable => format!("one seat, with {share} of the votes in the first run,"),
             Some(share) => format!("`{}`, with {share} of the votes,", group.name_of(group.place_of(party))),
         };
-        let message = match self.feat {
+        let message = match self.power {
             SeatPower::Pass => format!("{who} can pass any proposal in `{stage}` against all others"),
             SeatPower::Stop => format!("{who} can block any proposal in `{stage}` against all others"),
             SeatPower::Boycott => format!("{who} can block any proposal in `{stage}` by not taking part"),
             SeatPower::Outweigh => format!("{who} outweighs all others together in `{stage}`"),
         };
         let helps = |(key, value): &&(&str, &str)| {
-            amended(scenario, venue.rule_path(key), value).is_some_and(|scenario| {
-                let (sim, venue) = (Simulation::new(&scenario, 0), StageContext { scenario: &scenario, ..venue });
-                DecisiveSeat::find(sim.world(), venue).is_none()
-                    && super::unreachable_outcomes::defects(sim.world(), &venue).is_empty()
+            scenario_with_value(scenario, context.rule_path(key), value).is_some_and(|scenario| {
+                let (sim, context) = (Simulation::new(&scenario, 0), StageContext { scenario: &scenario, ..context });
+                DecisiveSeat::find(sim.world(), context).is_none()
+                    && super::unreachable_outcomes::defects(sim.world(), &context).is_empty()
             })
         };
         let mend = mends.iter().find(helps).map(|(key, value)| format!("write `{key} = {value}` in this rule"));
         let mend = mend.as_deref().unwrap_or("distribute the votes more evenly, or change the threshold");
-        Defect::new(Flaw::DecisiveSeat, venue.rule_path("weight"), message, format!("unless that is intended, {mend}"))
+        Defect::new(Flaw::DecisiveSeat, context.rule_path("weight"), message, format!("unless that is intended, {mend}"))
     }
 }

@@ -30,18 +30,18 @@ use pilot::Pilot;
 use stage_context::StageContext;
 
 /// What comes about less often than this practically never does.
-const RARE_SHARE: f64 = 0.1;
+const RARE_EVENT_SHARE: f64 = 0.1;
 
 /// Runs whose seats must all show a fault: holdings may be drawn, and seats elected.
-const SEATING_RUNS: u64 = 5;
+const N_SEAT_CHECK_RUNS: u64 = 5;
 
 /// Adds to the warnings that reading a scenario gave; a stage, or any other place, is told of once for each kind of error.
 /// Gives the paths of the stages whose turnout could not be tried.
-pub(crate) fn review(scenario: &Scenario, document: &Document, warnings: &mut Vec<Problem>) -> Vec<String> {
-    let (mut pilot, honest) = (Pilot::new(), honest(scenario.clone()));
+pub(crate) fn add_drafting_warnings(scenario: &Scenario, document: &Document, warnings: &mut Vec<Problem>) -> Vec<String> {
+    let (mut pilot, honest) = (Pilot::new(), without_adversary(scenario.clone()));
     let trial = pilot.survey(&honest);
-    let mut defects = scenario.gaps(true);
-    defects.extend(scenario.kinds.iter().flat_map(|kind| kind.overlaps(&scenario.currency)));
+    let mut defects = scenario.cost_gap_defects(true);
+    defects.extend(scenario.kinds.iter().flat_map(|kind| kind.overlap_defects(&scenario.currency)));
     defects.extend(unused_stages::defects(scenario, &trial, &mut pilot));
     defects.extend(at_the_start(scenario));
     let (observed, untried) = turnout::defects(&honest, &trial, &mut pilot, &defects);
@@ -56,7 +56,7 @@ pub(crate) fn review(scenario: &Scenario, document: &Document, warnings: &mut Ve
     untried
 }
 
-fn honest(mut scenario: Scenario) -> Scenario {
+fn without_adversary(mut scenario: Scenario) -> Scenario {
     scenario.organisation.adversary = None;
     scenario
 }
@@ -75,7 +75,7 @@ pub fn at_the_start(scenario: &Scenario) -> Vec<Defect> {
     };
     let mut sim = Simulation::new(scenario, 0);
     let (mut found, mut decisive) = (look(&sim), dominant_seat::all(sim.world()));
-    for replicate in 1..SEATING_RUNS {
+    for replicate in 1..N_SEAT_CHECK_RUNS {
         if found.is_empty() && decisive.is_empty() {
             break;
         }
@@ -89,11 +89,11 @@ pub fn at_the_start(scenario: &Scenario) -> Vec<Defect> {
 }
 
 /// The scenario with one value changed, so that a mend is tried before it is proposed; `None` if that is refused.
-fn amended(scenario: &Scenario, path: String, value: &str) -> Option<Scenario> {
+fn scenario_with_value(scenario: &Scenario, path: String, value: &str) -> Option<Scenario> {
     Scenario::parse_with(&scenario.name, &scenario.resolved, &[(path, value.to_owned())]).ok().map(|(scenario, _)| scenario)
 }
 
 /// The path of a key of a body's meetings.
-fn meets_path(body: &Body, key: &str) -> String {
+fn meeting_path(body: &Body, key: &str) -> String {
     format!("{}.{}.meets.{key}", if body.kind == BodyKind::Cell { "cells" } else { "bodies" }, body.name)
 }

@@ -1,6 +1,6 @@
 //! Finds overloaded teams, meetings and stages.
 
-use super::meets_path;
+use super::meeting_path;
 use super::pilot::{FEWEST, Observations, StageSample};
 use super::stage_context::StageContext;
 use crate::scenario::{Document, Problem, Scenario};
@@ -42,7 +42,7 @@ fn full_agenda_warning(scenario: &Scenario, id: BodyId, trial: &Observations, do
         let each = n_items / n_meetings;
         let message = format!("about {each:.1} proposals arrive per meeting of `{}`, which handles {slots}", body.name);
         let hint = format!("write `slots = {}`, meet more often, or expect many to stay undecided", (each / MAX_LOAD).ceil());
-        document.at(&meets_path(body, "slots"), message).hint(hint).warning()
+        document.at(&meeting_path(body, "slots"), message).hint(hint).warning()
     })
 }
 

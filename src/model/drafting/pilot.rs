@@ -11,17 +11,17 @@ use folkmoot_base::units::{BodyId, KindId, PartyId, ProposalId, StageId, Tick};
 use std::collections::BTreeMap;
 
 /// Work of all trials of one review, in pairs of a party and an open proposal for a tick; each trial may use a third of what is left.
-const WORK_BUDGET: u64 = 600_000_000;
+const PILOT_STEP_BUDGET: u64 = 600_000_000;
 /// Work of a tick and of an event, in the same unit.
 const WORK_PER_TICK: u64 = 300;
 const WORK_PER_EVENT: u64 = 20;
 
 /// Runs of a trial: where nothing looks amiss, where something does, and at most.
 const MIN_RUNS: u64 = 3;
-const RUNS_IN_DOUBT: u64 = 10;
+const MIN_RUNS_IF_SUSPECT: u64 = 10;
 const MAX_RUNS: u64 = 40;
 /// Decisions that tell a share to some points, and the fewest of which anything is said.
-const AMPLE_DECISIONS: u32 = 200;
+const SUFFICIENT_DECISIONS: u32 = 200;
 pub const FEWEST: u32 = 20;
 
 /// So many readers are not "hardly anybody", however large their body is; nor is a quarter of it.
@@ -29,7 +29,7 @@ const MAX_TINY_TURNOUT: u32 = 5;
 
 /// Makes trial runs as long as its work lasts.
 pub struct Pilot {
-    work: u64,
+    budget: u64,
 }
 
 /// What trial runs have shown.
@@ -62,15 +62,15 @@ pub struct StageSample {
 
 /// What is kept of an open proposal.
 #[derive(Default)]
-struct Readership {
-    opened: Tick,
+struct ProposalReaders {
+    opened_at: Tick,
     readers: Vec<PartyId>,
-    panel: Vec<PartyId>,
+    panel_members: Vec<PartyId>,
 }
 
 impl Pilot {
     pub fn new() -> Pilot {
-        Pilot { work: WORK_BUDGET }
+        Pilot { budget: PILOT_STEP_BUDGET }
     }
 
     /// Runs of the scenario as it is, until there is no doubt of the money, nor of any stage that a usual run comes to.
@@ -79,30 +79,30 @@ impl Pilot {
         self.run_until(scenario, |seen, n_runs| {
             let may_dry = is_short || seen.dry.iter().any(Option::is_some);
             let mut usual = seen.stages.values().filter(|sample| u64::from(sample.n_opened) >= n_runs);
-            (!may_dry || n_runs >= RUNS_IN_DOUBT) && usual.all(|sample| sample.is_settled(n_runs))
+            (!may_dry || n_runs >= MIN_RUNS_IF_SUSPECT) && usual.all(|sample| sample.is_conclusive(n_runs))
         })
     }
 
     /// The same for the sake of one stage; `None` where too few decisions come about.
     pub fn sample(&mut self, venue: &StageContext) -> Option<StageSample> {
         let (scenario, key) = (venue.scenario, venue.key());
-        if self.work / 3 < u64::from(FEWEST) * (WORK_PER_TICK + scenario.demand.parties) {
+        if self.budget / 3 < u64::from(FEWEST) * (WORK_PER_TICK + scenario.demand.parties) {
             return None;
         }
         let mut seen = self.run_until(scenario, |seen, n_runs| {
-            seen.stages.get(&key).is_none_or(|sample| sample.n_ended == 0 || sample.is_settled(n_runs))
+            seen.stages.get(&key).is_none_or(|sample| sample.n_ended == 0 || sample.is_conclusive(n_runs))
         });
         seen.stages.remove(&key).filter(|sample| sample.n_ended >= FEWEST)
     }
 
     fn run_until(&mut self, scenario: &Scenario, is_enough: impl Fn(&Observations, u64) -> bool) -> Observations {
-        let (mut seen, reserve, parties) = (Observations::default(), self.work - self.work / 3, scenario.demand.parties);
+        let (mut seen, reserve, parties) = (Observations::default(), self.budget - self.budget / 3, scenario.demand.parties);
         let (mut sim, is_short) = (Simulation::new(scenario, 0), has_short_runway(scenario));
         for replicate in 1..=MAX_RUNS {
             let (mut open, mut dry) = (BTreeMap::new(), None);
             while sim.step() {
                 let world = sim.world();
-                seen.record(world, &mut open);
+                seen.record_tick(world, &mut open);
                 let is_dry = sim.events().iter().any(|event| match *event {
                     // A round lets lapse what it has no money for.
                     Event::Decided(proposal, Outcome::Lapsed) => {
@@ -114,8 +114,8 @@ impl Pilot {
                 // Whoever finishes an item looks through all that lies on the desk.
                 let (n_open, n_events) = (world.n_open() as u64, sim.events().len() as u64);
                 let work = WORK_PER_TICK + (WORK_PER_EVENT + n_open / 3) * n_events + (parties + WORK_PER_EVENT) * (1 + n_open);
-                self.work = self.work.saturating_sub(work);
-                if self.work <= reserve || overflows(parties, world.n_open()) {
+                self.budget = self.budget.saturating_sub(work);
+                if self.budget <= reserve || overflows(parties, world.n_open()) {
                     return seen;
                 }
             }
@@ -138,19 +138,19 @@ impl Observations {
         self.stages.keys().any(|key| (key.0, key.1) == (kind, stage))
     }
 
-    fn record(&mut self, world: &World, open: &mut BTreeMap<ProposalId, Readership>) {
+    fn record_tick(&mut self, world: &World, open: &mut BTreeMap<ProposalId, ProposalReaders>) {
         let venue = |proposal, id| StageContext::of(world, proposal, id);
         self.n_ticks += 1;
         let mut closings = world.closings().iter();
         for event in world.events() {
             match *event {
                 Event::Read(party, proposal) => open.entry(proposal).or_default().readers.push(party),
-                Event::Drawn(party, proposal) => open.entry(proposal).or_default().panel.push(party),
+                Event::Drawn(party, proposal) => open.entry(proposal).or_default().panel_members.push(party),
                 Event::Decided(proposal, _) => drop(open.remove(&proposal)),
                 Event::StageOpened(proposal, id) => {
                     let (venue, seats, known) = (venue(proposal, id), world.seats(), open.entry(proposal).or_default());
-                    known.opened = world.now();
-                    known.panel.clear();
+                    known.opened_at = world.now();
+                    known.panel_members.clear();
                     let weight = seats.row(seats.row_of(venue.source, id)).electorate.weight;
                     let sample = self.stages.entry(venue.key()).or_default();
                     sample.has_weight |= weight.0 > 0;
@@ -162,8 +162,8 @@ impl Observations {
                     // Where everybody has left, no rule is to blame.
                     if closing.electorate.seats > 0 || venue.body().is_none() {
                         sample.n_unread +=
-                            u32::from(open.entry(proposal).or_default().is_too_small(world, &venue, closing, ending));
-                        sample.record(&venue, closing, ending);
+                            u32::from(open.entry(proposal).or_default().has_too_few_readers(world, &venue, closing, ending));
+                        sample.record_closing(&venue, closing, ending);
                     }
                 }
                 _ => {}
@@ -179,11 +179,11 @@ impl StageSample {
         self.n_ended >= FEWEST && 4 * self.n_unread <= self.n_ended && self.hurdles.values().all(is_usual)
     }
 
-    fn is_settled(&self, n_runs: u64) -> bool {
-        self.is_clear() || n_runs >= RUNS_IN_DOUBT && self.n_ended >= AMPLE_DECISIONS
+    fn is_conclusive(&self, n_runs: u64) -> bool {
+        self.is_clear() || n_runs >= MIN_RUNS_IF_SUSPECT && self.n_ended >= SUFFICIENT_DECISIONS
     }
 
-    fn record(&mut self, venue: &StageContext, closing: &Closing, ending: Ending) {
+    fn record_closing(&mut self, venue: &StageContext, closing: &Closing, ending: Ending) {
         let (stage, Closing { count, electorate, usual_turnout, .. }) = (venue.stage(), *closing);
         self.n_ended += 1;
         self.n_passed += u32::from(ending == Ending::Pass);
@@ -196,19 +196,19 @@ impl StageSample {
     }
 }
 
-impl Readership {
-    fn is_too_small(&mut self, world: &World, venue: &StageContext, closing: &Closing, ending: Ending) -> bool {
+impl ProposalReaders {
+    fn has_too_few_readers(&mut self, world: &World, venue: &StageContext, closing: &Closing, ending: Ending) -> bool {
         let (stage, rule) = (venue.stage(), &venue.stage().mechanism);
         let (cast, all) = (closing.count.cast(), closing.electorate);
         let is_over = rule.is_joint()
-            || rule.clock().into_iter().chain(stage.lapses_after).any(|limit| world.now().since(self.opened) >= limit);
+            || rule.clock().into_iter().chain(stage.lapses_after).any(|limit| world.now().since(self.opened_at) >= limit);
         let proposer = world.proposals().proposer()[closing.proposal.idx()];
         match rule.asks() {
             Asks::Nothing => false,
             _ if ending == Ending::Pass && (venue.takes_objections() || venue.is_veto()) => {
                 self.readers.sort_unstable();
                 let mut seats = venue.holders(world);
-                seats.retain(|(_, party, _)| self.panel.is_empty() || self.panel.binary_search(party).is_ok());
+                seats.retain(|(_, party, _)| self.panel_members.is_empty() || self.panel_members.binary_search(party).is_ok());
                 seats.retain(|(_, party, _)| !stage.recuses_proposer || *party != proposer);
                 // Nobody is expected to object to what is its own, unless there is nobody else to ask.
                 let asks_proposer = rule.asks() == Asks::Consent || all.seats == 1;
@@ -220,7 +220,7 @@ impl Readership {
             Asks::Consent => is_over && ending == Ending::Lapse && cast.seats + closing.objections.seats < all.seats,
             Asks::Ballot | Asks::Choice(_) if !is_over || cast.seats > MAX_TINY_TURNOUT || cast.seats == all.seats => false,
             Asks::Ballot | Asks::Choice(_) => {
-                let sits = !stage.recuses_proposer && (self.panel.is_empty() || self.panel.contains(&proposer));
+                let sits = !stage.recuses_proposer && (self.panel_members.is_empty() || self.panel_members.contains(&proposer));
                 let own = venue.holders(world).into_iter().find(|(_, party, _)| sits && *party == proposer);
                 let seats = cast.seats.saturating_sub(own.is_some().into());
                 let weight = cast.weight.0.saturating_sub(own.map_or(0, |(.., weight)| weight.0));

@@ -1,7 +1,7 @@
 //! Finds time limits and meeting schedules that conflict.
 
 use super::stage_context::StageContext;
-use super::{RARE_SHARE, meets_path};
+use super::{RARE_EVENT_SHARE, meeting_path};
 use crate::scenario::{Body, Meetings};
 use crate::world::World;
 use folkmoot_base::format::percent;
@@ -39,7 +39,7 @@ pub fn outlasting(venue: &StageContext) -> Option<Defect> {
     let (stage, horizon) = (venue.stage(), venue.scenario.horizon);
     let (wait, path) = match venue.body() {
         Some(body) => {
-            (body.meets.as_ref().filter(|_| stage.at_meeting && venue.deadline().is_none())?.every, meets_path(body, "every"))
+            (body.meets.as_ref().filter(|_| stage.at_meeting && venue.deadline().is_none())?.every, meeting_path(body, "every"))
         }
         None => venue.deadline().filter(|_| stage.on_pass != Next::Reject).map(|(wait, _, path)| (wait, path))?,
     };
@@ -80,11 +80,11 @@ pub fn lone_attender(world: &World, venue: &StageContext) -> Option<Defect> {
     if office(venue).is_some() || !passes(true) || passes(false) {
         return None;
     }
-    let chance = attendance_pmf(world, venue.body_id()?, meets).get(1).copied().filter(|chance| *chance >= RARE_SHARE)?;
+    let chance = attendance_pmf(world, venue.body_id()?, meets).get(1).copied().filter(|chance| *chance >= RARE_EVENT_SHARE)?;
     let (name, share) = (&body.name, percent(chance));
     let message = format!("one member of `{name}` is the only one present at {share} of its meetings, and decides for all");
     let hint = format!("unless that is intended, write `quorum = \"2/{}\"`", seats.len());
-    Some(Defect::new(Flaw::DecisiveSeat, meets_path(body, "attendance"), message, hint))
+    Some(Defect::new(Flaw::DecisiveSeat, meeting_path(body, "attendance"), message, hint))
 }
 
 /// Meetings that practically never have their quorum, or only with everybody.
@@ -96,8 +96,8 @@ pub fn void_meetings(world: &World) -> Vec<Defect> {
         let present = attendance_pmf(world, BodyId::at(idx), meets);
         let seats = present.len() as u64 - 1;
         let needed = quorum.ceil_of(seats);
-        let (name, path, chance) = (&body.name, meets_path(body, "quorum"), present[needed as usize..].iter().sum::<f64>());
-        if chance >= RARE_SHARE {
+        let (name, path, chance) = (&body.name, meeting_path(body, "quorum"), present[needed as usize..].iter().sum::<f64>());
+        if chance >= RARE_EVENT_SHARE {
             return (needed == seats && seats > 2 && quorum.num < quorum.den).then(|| {
                 let message = format!("`{quorum}` requires all {seats} members of `{name}`: a single absence prevents a meeting");
                 let hint = format!("write `quorum = \"{}/{seats}\"`, or `\"100%\"` if that is intended", seats - 1);
@@ -108,7 +108,7 @@ pub fn void_meetings(world: &World) -> Vec<Defect> {
             *sum += mass;
             Some(*sum)
         });
-        let usual = share_below(Ratio { num: fewer.take_while(|sum| *sum <= RARE_SHARE).count() as u64, den: seats });
+        let usual = share_below(Ratio { num: fewer.take_while(|sum| *sum <= RARE_EVENT_SHARE).count() as u64, den: seats });
         let chance = percent(chance.max(MIN_PROBABILITY));
         let message =
             format!("a meeting of `{name}` needs {needed} of {seats} members: the probability that enough attend is {chance}");

@@ -3,7 +3,7 @@
 use super::pilot::{FEWEST, Observations, Pilot, StageSample};
 use super::stage_context::StageContext;
 use super::stage_pilot::rehearsal;
-use super::{RARE_SHARE, amended, honest};
+use super::{RARE_EVENT_SHARE, scenario_with_value, without_adversary};
 use crate::scenario::{Body, Length, Scenario, has_deadline};
 use folkmoot_base::format::percent;
 use folkmoot_base::rules::quorum::QuorumBase;
@@ -13,7 +13,7 @@ use folkmoot_base::units::{Ratio, Ticks};
 
 /// A window is too short where more than this share of proposals is read by too few; sooner where silence lets them pass.
 const MAX_UNREAD_SHARE: f64 = 2.0 / 3.0;
-const MAX_UNREAD_SHARE_OF_VETO: f64 = 0.5;
+const MAX_VETO_UNREAD_SHARE: f64 = 0.5;
 /// It is mended where at most this share is.
 const TARGET_UNREAD_SHARE: f64 = 0.4;
 
@@ -80,7 +80,7 @@ fn endless_wait_defect(venue: &StageContext, sample: &StageSample, trial: &Obser
         && !stage.at_meeting
         && !rule.is_joint()
         && (venue.has_hurdles() || rule.asks() == Asks::Consent);
-    let is_stuck = n_opened >= FEWEST && 2 * n_ended < n_opened && f64::from(n_passed) < RARE_SHARE * f64::from(n_opened);
+    let is_stuck = n_opened >= FEWEST && 2 * n_ended < n_opened && f64::from(n_passed) < RARE_EVENT_SHARE * f64::from(n_opened);
     (waits && is_stuck && !trial.dry.is_empty()).then(|| {
         let (n_waiting, name) = (n_opened - n_ended, &stage.name);
         let message = format!(
@@ -101,7 +101,7 @@ fn unmet_quorum_defect(venue: &StageContext, sample: &StageSample, hurdles: &[Qu
         QuorumBase::Yes => ("say yes", 3 * sample.n_deserted > sample.n_ended),
         QuorumBase::YesAndAbstain => ("say yes or abstain", 3 * sample.n_deserted > sample.n_ended),
     };
-    if n < FEWEST as usize || met as f64 >= RARE_SHARE * n as f64 || !is_turnout {
+    if n < FEWEST as usize || met as f64 >= RARE_EVENT_SHARE * n as f64 || !is_turnout {
         return None;
     }
     let mut had: Vec<Ratio> = hurdles.iter().map(|hurdle| hurdle.had).collect();
@@ -151,15 +151,15 @@ fn short_window_defect(
     try_under: impl FnMut(&Scenario) -> Option<StageSample>,
 ) -> Option<Defect> {
     let (scenario, stage, name) = (venue.scenario, venue.stage(), &body.name);
-    let most = if venue.is_veto() { MAX_UNREAD_SHARE_OF_VETO } else { MAX_UNREAD_SHARE };
+    let most = if venue.is_veto() { MAX_VETO_UNREAD_SHARE } else { MAX_UNREAD_SHARE };
     let share = Some(unread_share(sample)).filter(|share| *share > most)?;
     let cases = format!("in {} of {} pilot decisions", sample.n_unread, sample.n_ended);
     // Where the file says how many take part, more time brings no more of them.
     let has_clock = stage.mechanism.clock().is_some_and(|clock| clock.0 > 0);
     let is_given = stage.at_meeting || has_clock && body.groups.iter().all(|id| scenario.groups[id.idx()].turnout.is_some());
     let deadline = venue.deadline().filter(|_| !is_given);
-    let longer = deadline.as_ref().and_then(|(limit, _, path)| sufficient_window(venue, *limit, path, try_under));
-    if longer.is_none() && venue.takes_objections() && share > 1.0 - RARE_SHARE && 2 * sample.n_passed > sample.n_ended {
+    let longer = deadline.as_ref().and_then(|(limit, _, path)| min_sufficient_window(venue, *limit, path, try_under));
+    if longer.is_none() && venue.takes_objections() && share > 1.0 - RARE_EVENT_SHARE && 2 * sample.n_passed > sample.n_ended {
         let message = format!("too few members of `{name}` take part to block a proposal, even if all of them object, {cases}");
         let hint = "require fewer objections, or give the right to object to a more active body";
         return Some(Defect::new(Flaw::FutileObjections, venue.path(stage.mechanism.key()), message, hint));
@@ -180,7 +180,7 @@ fn short_window_defect(
 }
 
 /// The shortest of some usual windows under which most proposals are read.
-fn sufficient_window(
+fn min_sufficient_window(
     venue: &StageContext,
     limit: Ticks,
     path: &str,
@@ -188,7 +188,7 @@ fn sufficient_window(
 ) -> Option<Length> {
     let longer = WINDOWS_TO_TRY.iter().map(|days| Length::days(*days).ticks(venue.scenario.clock)).filter(|ticks| *ticks > limit);
     for length in longer.map(|ticks| venue.length(ticks)) {
-        let scenario = honest(amended(venue.scenario, path.to_owned(), &length.to_string())?);
+        let scenario = without_adversary(scenario_with_value(venue.scenario, path.to_owned(), &length.to_string())?);
         if unread_share(&try_under(&scenario)?) <= TARGET_UNREAD_SHARE {
             return Some(length);
         }

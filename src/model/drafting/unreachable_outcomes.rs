@@ -90,7 +90,7 @@ fn futile_objection_defect(world: &World, venue: &StageContext, body: &Body, sea
     let purse = |party: PartyId| venue.scenario.groups[world.parties().group()[party.idx()].idx()].purse;
     let blocks = |bond| venue.verdict(seats, |party| Some(purse(party) < bond)) == Verdict::Block;
     let poorest = seats.iter().map(|(_, party, _)| purse(*party)).min()?;
-    let (path, message, hint) = if let Some(appeal) = ineffective_appeal(venue) {
+    let (path, message, hint) = if let Some(appeal) = ineffective_appeal_stage(venue) {
         let name = &appeal.stage().name;
         let message = format!("objections stop nothing: they lead to `{name}`, and a proposal blocked there still continues");
         (appeal.path("on_block"), message, "write `on_block = \"reject\"`".to_owned())
@@ -109,7 +109,7 @@ fn futile_objection_defect(world: &World, venue: &StageContext, body: &Body, sea
 }
 
 /// The vote that objections lead to, where its no counts as much as its yes.
-fn ineffective_appeal<'s>(venue: &StageContext<'s>) -> Option<StageContext<'s>> {
+fn ineffective_appeal_stage<'s>(venue: &StageContext<'s>) -> Option<StageContext<'s>> {
     let Next::Escalate(id) = venue.stage().on_block else { return None };
     let appeal = StageContext { id, ..*venue };
     let stage = appeal.stage();

@@ -46,7 +46,7 @@ pub fn defects(scenario: &Scenario, trial: &Observations, pilot: &mut Pilot) -> 
                 cost_range_defect(&kind.route[at], &costs, &sources, &scenario.currency)
             };
             let defect = defect.filter(|_| !is_entered(id, StageId::at(at)));
-            let all = [defect, futile_limit(&kind.route[at], &costs), futile_block(&kind.route, StageId::at(at), &costs)];
+            let all = [defect, moot_cap(&kind.route[at], &costs), moot_end(&kind.route, StageId::at(at), &costs)];
             found.extend(all.into_iter().flatten().map(|defect| defect.within(&format!("decisions.{}.route.{at}", kind.name))));
         }
     }
@@ -73,7 +73,7 @@ fn entered_stage(step: Step) -> Option<StageId> {
 }
 
 /// Limits of a stage that only escalations lead to, where these bring it other costs too.
-fn futile_limit(Stage { name, guard, .. }: &Stage, costs: &[CostBand]) -> Option<Defect> {
+fn moot_cap(Stage { name, guard, .. }: &Stage, costs: &[CostBand]) -> Option<Defect> {
     let exceeds = |band: &CostBand| {
         band.above < guard.cost_above || guard.cost_at_most.is_some_and(|top| band.at_most.is_none_or(|most| most > top))
     };
@@ -83,7 +83,7 @@ fn futile_limit(Stage { name, guard, .. }: &Stage, costs: &[CostBand]) -> Option
 }
 
 /// A no after which nobody is asked and all is accepted, or objections that lead where silence does. A vote may advise a later stage.
-fn futile_block(route: &Route, id: StageId, costs: &[CostBand]) -> Option<Defect> {
+fn moot_end(route: &Route, id: StageId, costs: &[CostBand]) -> Option<Defect> {
     let stage = Some(&route[id.idx()]).filter(|stage| stage.on_pass == Next::Continue && can_end(stage, Ending::Block))?;
     let is_pause = |id: &StageId| route[id.idx()].mechanism.asks() == Asks::Nothing && !can_end(&route[id.idx()], Ending::Block);
     let takes_objections = matches!(stage.mechanism.asks(), Asks::Objection | Asks::Consent);

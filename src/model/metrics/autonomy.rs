@@ -4,7 +4,7 @@ use super::quality::share_that;
 use super::{Better, Metric, Topic, Unit, Value};
 
 /// What the metrics below have in common, unless they state otherwise.
-const BASE: Metric = Metric::base(Topic::Health, "");
+const METRIC_DEFAULTS: Metric = Metric::with_defaults(Topic::Health, "");
 
 /// See the module.
 pub const METRICS: &[Metric] = &[
@@ -16,7 +16,7 @@ pub const METRICS: &[Metric] = &[
         definition: "Mean distance between the organisation's position and its purpose.",
         source: "guides: accountability mismatches",
         value: Value::SoFar(|r| r.society.purpose_distance()),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "local_share",
@@ -26,7 +26,7 @@ pub const METRICS: &[Metric] = &[
         definition: "Share of decisions in which only the proposing cell or body had a say.",
         source: "guides: subsidiarity",
         value: Value::OfRun(|r| share_that(r.decisions(), |l| l.local)),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "intervention_share",
@@ -36,7 +36,7 @@ pub const METRICS: &[Metric] = &[
         definition: "Share of decisions in which another body blocked the proposal at some stage.",
         source: "guides: operational autonomy",
         value: Value::OfRun(|r| share_that(r.decisions(), |l| l.intervened)),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "motivation",
@@ -46,7 +46,7 @@ pub const METRICS: &[Metric] = &[
         definition: "Motivation of the cells, 0.1 to 1.5; mean over cells and over the run.",
         source: "guides: autonomy drives motivation",
         value: Value::SoFar(|r| Some(r.society.cells()?.0)),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "cell_drift",
@@ -56,7 +56,7 @@ pub const METRICS: &[Metric] = &[
         definition: "Distance between a cell's position and the purpose; mean over cells and over the run.",
         source: "guides: context gaps",
         value: Value::OfRun(|r| Some(r.society.cells()?.1)),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "participation",

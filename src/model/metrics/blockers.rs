@@ -11,35 +11,42 @@ use folkmoot_base::units::{Money, Ratio, SourceId, StageId, Ticks};
 
 /// One group's way through the route of a stream of work, with a request of this cost.
 #[derive(Clone, Copy)]
-struct RouteWalk<'w> {
+struct RouteBlockCheck<'w> {
     scenario: &'w Scenario,
     world: &'w World<'w>,
-    source: SourceId,
+    proposal_source: SourceId,
     route: &'w Route,
-    cost: Money,
+    proposal_cost: Money,
     group: usize,
 }
 
 /// How many groups can, with the seats as they are now; `None` where nobody works, and where not even everybody together passes something.
 pub fn count(scenario: &Scenario, world: &World) -> Option<usize> {
     let n_groups = scenario.groups.len();
-    let mut walks: Vec<RouteWalk> = Vec::new();
+    let mut walks: Vec<RouteBlockCheck> = Vec::new();
     for (at, source) in scenario.sources.iter().enumerate().filter(|(_, source)| source.cell().is_some()) {
         let route = &scenario.kinds[source.kind.idx()].route;
         let bounds = route.iter().flat_map(|stage| [stage.guard.cost_above, stage.guard.cost_at_most]).flatten();
         // Between them these pass through every way of the route.
         let costs = bounds.flat_map(|bound| [bound, bound + Money(1)]).chain([Money(1)]);
         // A group without seats stops only what nobody lets pass.
-        walks.extend(costs.map(|cost| RouteWalk { scenario, world, source: SourceId::at(at), route, cost, group: n_groups }));
+        walks.extend(costs.map(|proposal_cost| RouteBlockCheck {
+            scenario,
+            world,
+            proposal_source: SourceId::at(at),
+            route,
+            proposal_cost,
+            group: n_groups,
+        }));
     }
     let passes = !walks.iter().any(|walk| walk.is_blocked());
-    let stopping = |group: &usize| walks.iter().all(|walk| RouteWalk { group: *group, ..*walk }.is_blocked());
+    let stopping = |group: &usize| walks.iter().all(|walk| RouteBlockCheck { group: *group, ..*walk }.is_blocked());
     (passes && !walks.is_empty()).then(|| (0..n_groups).filter(stopping).count())
 }
 
-impl RouteWalk<'_> {
+impl RouteBlockCheck<'_> {
     fn is_blocked(&self) -> bool {
-        self.is_blocked_after(begin(self.route, self.cost), 0)
+        self.is_blocked_after(begin(self.route, self.proposal_cost), 0)
     }
 
     /// Whether the group can stop what stands at this step; no stage is entered twice.
@@ -57,7 +64,7 @@ impl RouteWalk<'_> {
     fn is_blocked_from(&self, at: StageId, entered: u64) -> bool {
         let stage = &self.route[at.idx()];
         let seats = self.world.seats();
-        let row = seats.row(seats.row_of(self.source, at));
+        let row = seats.row(seats.row_of(self.proposal_source, at));
         let runs = row.body.map_or(&[][..], |body| seats.runs(body));
         let by_group = || runs.iter().zip(&row.groups);
         let own = by_group().filter(|(run, _)| run.group == self.group);
@@ -65,14 +72,14 @@ impl RouteWalk<'_> {
         // No group can count on a panel that is drawn.
         let acts = if own.seats > 0 && self.scenario.panel(stage, 0).is_none() { &STANCES[..] } else { &STANCES[..1] };
         acts.iter().any(|act| {
-            let acting: Vec<GroupFacts> = match objection_stands(stage, *act) || stage.mechanism.counts_groups() {
+            let acting: Vec<GroupFacts> = match is_objection_upheld(stage, *act) || stage.mechanism.counts_groups() {
                 true => by_group().map(|(run, facts)| group_facts_for_stance(facts, *act, run.group == self.group)).collect(),
                 false => Vec::new(),
             };
             let groups = if acting.is_empty() { &row.groups } else { &acting };
             match stage_ending(stage, *act, (row.electorate, own), groups) {
                 // All revisions are used up sooner or later.
-                Some(ending) => self.is_blocked_after(advance(self.route, at, ending, self.cost, u8::MAX), entered),
+                Some(ending) => self.is_blocked_after(advance(self.route, at, ending, self.proposal_cost, u8::MAX), entered),
                 None => true,
             }
         })
@@ -87,7 +94,7 @@ fn stage_ending(stage: &Stage, act: Stance, (all, own): (Side, Side), groups: &[
     let facts = Facts {
         elapsed: Ticks(u32::MAX),
         count: Count { yes: if act == Stance::Support { all } else { rest }, no, abstain: nobody },
-        objections: if objection_stands(stage, act) { own } else { nobody },
+        objections: if is_objection_upheld(stage, act) { own } else { nobody },
         groups,
         tabled: stage.at_meeting,
         usual_turnout: Ratio { num: 1, den: 1 },
@@ -108,7 +115,7 @@ enum Stance {
 }
 
 /// Whether an objection by will alone stands here.
-fn objection_stands(stage: &Stage, act: Stance) -> bool {
+fn is_objection_upheld(stage: &Stage, act: Stance) -> bool {
     let asked = matches!(stage.mechanism.asks(), Asks::Objection | Asks::Consent) || stage.mechanism.takes_vetoes();
     act == Stance::Oppose && asked && stage.judge == Judge::Nobody
 }

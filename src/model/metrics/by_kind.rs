@@ -48,5 +48,5 @@ pub fn waits_by_kind<'s>(scenarios: &[&'s Scenario]) -> Vec<(&'s str, String)> {
     let kinds = |scenario: &'s Scenario| scenario.kinds.iter().map(|kind| kind.name.as_str());
     let is_shared = |name: &&str| scenarios.iter().all(|scenario| kinds(scenario).any(|other| other == *name));
     let Some(several) = scenarios.iter().find(|scenario| scenario.kinds.len() > 1) else { return Vec::new() };
-    kinds(several).filter(is_shared).map(|name| (name, FAMILIES[0].id_of(name))).collect()
+    kinds(several).filter(is_shared).map(|name| (name, FAMILIES[0].column_id(name))).collect()
 }

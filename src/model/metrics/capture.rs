@@ -5,7 +5,7 @@ use crate::event::Means;
 use folkmoot_base::units::{Tick, share_of};
 
 /// What the metrics below have in common, unless they state otherwise.
-const BASE: Metric = Metric::base(Topic::Theft, "guides: capture risk");
+const METRIC_DEFAULTS: Metric = Metric::with_defaults(Topic::Theft, "guides: capture risk");
 
 /// See the module.
 pub const METRICS: &[Metric] = &[
@@ -17,7 +17,7 @@ pub const METRICS: &[Metric] = &[
         is_headline: true,
         definition: "Whether any capture condition of the scenario was met; no value without a condition or an adversary.",
         value: Value::SoFar(|r| capture_indicator(r, None)),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "captured_by_harm",
@@ -27,7 +27,7 @@ pub const METRICS: &[Metric] = &[
         definition: "Whether a harmful proposal of the adversary was carried out; no value unless the scenario sets this \
                      condition.",
         value: Value::OfRun(|r| capture_indicator(r, Some(Means::Harm))),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "captured_by_control",
@@ -37,7 +37,7 @@ pub const METRICS: &[Metric] = &[
         definition: "Whether the adversary was decisive in most decisions of the specified period; no value unless the \
                      scenario sets this condition.",
         value: Value::OfRun(|r| capture_indicator(r, Some(Means::Control))),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "captured_by_drain",
@@ -47,7 +47,7 @@ pub const METRICS: &[Metric] = &[
         definition: "Whether more than the specified share of the money paid in was diverted; no value unless the scenario \
                      sets this condition.",
         value: Value::OfRun(|r| capture_indicator(r, Some(Means::Drain))),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "capture_day",
@@ -56,7 +56,7 @@ pub const METRICS: &[Metric] = &[
         better: Better::Up,
         definition: "First day on which a capture condition was met; no value in runs without capture.",
         value: Value::OfRun(|r| Some(r.days_between(Tick(0), r.society.captured(None)?))),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "capture_cost",
@@ -65,7 +65,7 @@ pub const METRICS: &[Metric] = &[
         better: Better::Up,
         definition: "Money that the adversary had spent by the day of capture.",
         value: Value::OfRun(|r| Some(r.society.cost_of_capture?.major())),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "drained_share",
@@ -75,7 +75,7 @@ pub const METRICS: &[Metric] = &[
         is_headline: true,
         definition: "Money stolen, as a share of all money paid in.",
         value: Value::SoFar(|r| share_of(r.society.pool.diverted().major(), r.society.pool.paid_in().major())),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "attack_cost",
@@ -85,7 +85,7 @@ pub const METRICS: &[Metric] = &[
         definition: "Money that the adversary paid for insiders, proposals, bribes and votes, minus the proceeds of votes \
                      sold.",
         value: Value::OfRun(|r| r.scenario.organisation.adversary.as_ref().map(|_| r.society.attack_cost.major())),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
 ];
 

@@ -39,11 +39,11 @@ impl Family {
         if self.id.ends_with(Over::Group.placeholder()) { Over::Group } else { Over::Kind }
     }
 
-    pub(super) fn id_of(&self, name: &str) -> String {
+    pub(super) fn column_id(&self, name: &str) -> String {
         self.id.replace(self.over().placeholder(), &snake_case(name))
     }
 
-    fn subject_names<'s>(&self, scenario: &'s Scenario) -> Vec<&'s str> {
+    fn group_or_kind_names<'s>(&self, scenario: &'s Scenario) -> Vec<&'s str> {
         match self.over() {
             Over::Group => scenario.groups.iter().map(|group| group.name.as_str()).collect(),
             Over::Kind => scenario.kinds.iter().map(|kind| kind.name.as_str()).collect(),
@@ -68,7 +68,7 @@ pub struct Column {
     pub definition: String,
     /// Where the definition comes from.
     pub source: &'static str,
-    reads: ColumnSource,
+    value_source: ColumnSource,
 }
 
 #[derive(Clone, Copy)]
@@ -79,22 +79,22 @@ enum ColumnSource {
 
 impl Column {
     fn for_metric(metric: &'static Metric) -> Column {
-        Column::of(metric, metric.id.to_owned(), metric.definition.to_owned(), ColumnSource::Metric(metric))
+        Column::from_parts(metric, metric.id.to_owned(), metric.definition.to_owned(), ColumnSource::Metric(metric))
     }
 
     fn for_family_member(family: &'static Family, row: usize, name: &str) -> Column {
         let definition = family.definition.replace(family.over().placeholder(), &format!("`{name}`"));
-        Column::of(family, family.id_of(name), definition, ColumnSource::Member(family, row))
+        Column::from_parts(family, family.column_id(name), definition, ColumnSource::Member(family, row))
     }
 
-    fn of<F>(metric: &Metric<F>, id: String, definition: String, reads: ColumnSource) -> Column {
+    fn from_parts<F>(metric: &Metric<F>, id: String, definition: String, value_source: ColumnSource) -> Column {
         let Metric { unit, better, topic, is_headline, source, .. } = *metric;
-        Column { id, unit, better, topic, is_headline, definition, source, reads }
+        Column { id, unit, better, topic, is_headline, definition, source, value_source }
     }
 
     /// Its value for a whole run; `None` where it is undefined.
     pub fn value(&self, record: &Record) -> Option<f64> {
-        match self.reads {
+        match self.value_source {
             ColumnSource::Metric(metric) => metric.value.of_run()(record),
             ColumnSource::Member(family, row) => family.value.of_run()(record, row),
         }
@@ -103,7 +103,7 @@ impl Column {
 
     /// Its value at a reporting date; `None` where it is undefined or has no series.
     pub fn at_date(&self, record: &Record) -> Option<f64> {
-        match self.reads {
+        match self.value_source {
             ColumnSource::Metric(metric) => metric.value.at_date()?(record),
             ColumnSource::Member(family, row) => family.value.at_date()?(record, row),
         }
@@ -112,7 +112,7 @@ impl Column {
 
     /// Whether it has a value at reporting dates.
     pub fn has_series(&self) -> bool {
-        match self.reads {
+        match self.value_source {
             ColumnSource::Metric(metric) => metric.value.at_date().is_some(),
             ColumnSource::Member(family, _) => family.value.at_date().is_some(),
         }
@@ -120,7 +120,7 @@ impl Column {
 
     /// Id of its family; `None` for a metric of the whole organisation.
     pub fn family(&self) -> Option<&'static str> {
-        match self.reads {
+        match self.value_source {
             ColumnSource::Metric(_) => None,
             ColumnSource::Member(family, _) => Some(family.id),
         }
@@ -146,7 +146,7 @@ impl Columns {
     pub fn of(scenario: &Scenario) -> Columns {
         let mut columns: Vec<Column> = all().map(Column::for_metric).collect();
         for family in families() {
-            let names = family.subject_names(scenario);
+            let names = family.group_or_kind_names(scenario);
             columns.extend(names.iter().enumerate().map(|(row, name)| Column::for_family_member(family, row, name)));
         }
         Columns(columns.into())
@@ -155,7 +155,7 @@ impl Columns {
     /// How many have a series, without making any.
     pub(crate) fn n_series(scenario: &Scenario) -> usize {
         let members =
-            families().filter(|family| family.value.at_date().is_some()).map(|family| family.subject_names(scenario).len());
+            families().filter(|family| family.value.at_date().is_some()).map(|family| family.group_or_kind_names(scenario).len());
         all().filter(|metric| metric.value.at_date().is_some()).count() + members.sum::<usize>()
     }
 
@@ -182,7 +182,7 @@ impl Columns {
 pub fn clash(over: Over, names_before: &[String], name: &str) -> Option<String> {
     let word = snake_case(name);
     let is_taken = names_before.iter().any(|other| snake_case(other) == word);
-    let mut ids = families().filter(|family| family.over() == over).map(|family| family.id_of(name));
+    let mut ids = families().filter(|family| family.over() == over).map(|family| family.column_id(name));
     ids.find(|id| is_taken || all().any(|metric| metric.id == id))
 }
 

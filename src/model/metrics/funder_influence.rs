@@ -5,13 +5,13 @@ use crate::world::World;
 use folkmoot_base::units::distance_squared;
 
 /// Below this distance between lead funder and purpose there is no direction to be drawn in.
-const MIN_DISTANCE: f64 = 0.1;
+const MIN_FUNDER_DISTANCE: f64 = 0.1;
 
 /// The pull over the ticks so far.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Pull {
-    sum: f64,
-    ticks: u32,
+    position_shift_sum: f64,
+    n_ticks: u32,
 }
 
 impl Pull {
@@ -23,15 +23,15 @@ impl Pull {
         let Some(lead) = lead.filter(|lead| world.parties().active()[lead.party.idx()]) else { return };
         let (wish, purpose) = (&world.ideals().of(lead.party), world.purpose());
         let apart = distance_squared(wish, purpose);
-        if apart >= MIN_DISTANCE * MIN_DISTANCE {
+        if apart >= MIN_FUNDER_DISTANCE * MIN_FUNDER_DISTANCE {
             let drawn = (0..wish.len()).map(|axis| (world.course()[axis] - twin.course()[axis]) * (wish[axis] - purpose[axis]));
-            self.sum += drawn.sum::<f64>() / apart;
-            self.ticks += 1;
+            self.position_shift_sum += drawn.sum::<f64>() / apart;
+            self.n_ticks += 1;
         }
     }
 
     /// Mean over those ticks; `None` without any.
     pub fn mean(&self) -> Option<f64> {
-        folkmoot_base::units::share_of(self.sum, f64::from(self.ticks))
+        folkmoot_base::units::share_of(self.position_shift_sum, f64::from(self.n_ticks))
     }
 }

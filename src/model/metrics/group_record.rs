@@ -26,15 +26,15 @@ pub struct Groups {
     /// Decisions in which each was decisive, acting as one.
     pub decisive: Pivots,
     /// Reporting dates after the warm-up.
-    dates: f64,
-    fair: Vec<f64>,
+    n_reporting_dates: f64,
+    fair_power_shares: Vec<f64>,
 }
 
 impl Groups {
     /// Nothing seen yet, for runs of this scenario.
     pub fn new(scenario: &Scenario) -> Groups {
         let rows = vec![GroupRecord::default(); scenario.groups.len()];
-        Groups { rows, decisive: Pivots::default(), dates: 0.0, fair: Groups::fair_split(scenario) }
+        Groups { rows, decisive: Pivots::default(), n_reporting_dates: 0.0, fair_power_shares: Groups::fair_split(scenario) }
     }
 
     /// The split of power that the scenario calls fair, by group, sum 1; equal shares unless it says otherwise.
@@ -72,7 +72,7 @@ impl Groups {
             row.dependency = Some(row.dependency.map_or(*dependency, |largest| largest.max(*dependency)));
         }
         if counts {
-            self.dates += 1.0;
+            self.n_reporting_dates += 1.0;
             self.rows.iter_mut().for_each(|row| row.dependency_sum += row.dependency.unwrap_or(0.0));
         }
     }
@@ -80,13 +80,13 @@ impl Groups {
     /// Distance between what groups decided and the fair split; `None` where nobody was decisive.
     pub fn imbalance(&self) -> Option<f64> {
         let decisive: Vec<f64> = (0..self.rows.len()).map(|group| f64::from(self.decisive.of(group))).collect();
-        imbalance(&decisive, &self.fair)
+        imbalance(&decisive, &self.fair_power_shares)
     }
 
     /// Mean over reporting dates of the largest dependency on one of a group's funders; `None` if it has none.
     pub fn mean_dependency(&self, group: usize) -> Option<f64> {
         let row = &self.rows[group];
-        row.dependency.and_then(|_| share_of(row.dependency_sum, self.dates))
+        row.dependency.and_then(|_| share_of(row.dependency_sum, self.n_reporting_dates))
     }
 }
 

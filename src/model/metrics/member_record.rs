@@ -16,7 +16,7 @@ pub struct Society {
     /// Decisions that each party could have turned.
     pub pivotal: Pivots,
     /// First day of each means of capture.
-    captured: [Option<Tick>; 3],
+    capture_ticks: [Option<Tick>; 3],
     /// All that the attack has cost so far.
     pub attack_cost: Money,
     /// What it had cost when the adversary first had what it wanted.
@@ -24,12 +24,12 @@ pub struct Society {
     /// Days on which somebody left.
     pub exits: Vec<Tick>,
     /// Seats that took part over seats entitled, summed over stages, and the number of stages.
-    took_part: (f64, f64),
+    turnout_sum_and_count: (f64, f64),
     /// Sums over ticks: distance of the course to the purpose, motivation, drift; and ticks.
-    sums: [f64; 3],
-    ticks: f64,
+    health_sums: [f64; 3],
+    n_ticks: f64,
     /// Largest dependency summed over reporting dates, and dates.
-    dependency: (f64, f64),
+    dependency_sum_and_count: (f64, f64),
     /// The same at the last reporting date; `None` without funders.
     pub dependency_now: Option<f64>,
     /// Motivation and drift have a value only with cells.
@@ -45,8 +45,8 @@ impl Society {
     pub fn take_in(&mut self, world: &World, event: &Event, now: Tick, counts: bool) {
         match *event {
             Event::TookPart(_, part, entitled) if counts && entitled > 0 => {
-                self.took_part.0 += f64::from(part) / f64::from(entitled);
-                self.took_part.1 += 1.0;
+                self.turnout_sum_and_count.0 += f64::from(part) / f64::from(entitled);
+                self.turnout_sum_and_count.1 += 1.0;
             }
             // A proposer is not counted for its own proposal.
             Event::Decisive(party, proposal) if world.proposals().proposer()[proposal.idx()] != party => {
@@ -61,7 +61,7 @@ impl Society {
             }
             Event::Left(..) => self.exits.push(now),
             Event::Captured(means) => {
-                self.captured[means as usize].get_or_insert(now);
+                self.capture_ticks[means as usize].get_or_insert(now);
                 self.cost_of_capture.get_or_insert(world.ledger().spent);
             }
             _ => {}
@@ -73,10 +73,10 @@ impl Society {
         if counts {
             let apart = |point| folkmoot_base::math::sqrt(distance_squared(point, world.purpose()));
             let cells = world.teams().len().max(1) as f64;
-            self.sums[0] += apart(world.course());
-            self.sums[1] += world.teams().iter().map(|team| team.motivation).sum::<f64>() / cells;
-            self.sums[2] += world.teams().iter().map(|team| apart(&team.position)).sum::<f64>() / cells;
-            self.ticks += 1.0;
+            self.health_sums[0] += apart(world.course());
+            self.health_sums[1] += world.teams().iter().map(|team| team.motivation).sum::<f64>() / cells;
+            self.health_sums[2] += world.teams().iter().map(|team| apart(&team.position)).sum::<f64>() / cells;
+            self.n_ticks += 1.0;
             self.has_cells = !world.teams().is_empty();
         }
     }
@@ -85,8 +85,8 @@ impl Society {
     pub fn take_stock(&mut self, world: &World, counts: bool) {
         self.dependency_now = world.dependency().iter().copied().reduce(f64::max);
         if counts {
-            self.dependency.0 += self.dependency_now.unwrap_or(0.0);
-            self.dependency.1 += 1.0;
+            self.dependency_sum_and_count.0 += self.dependency_now.unwrap_or(0.0);
+            self.dependency_sum_and_count.1 += 1.0;
         }
         self.attack_cost = world.ledger().spent;
         self.pool.clone_from(world.treasury());
@@ -105,26 +105,26 @@ impl Society {
 
     /// First day on which the organisation was captured by these means; `None` for any of them.
     pub fn captured(&self, means: Option<Means>) -> Option<Tick> {
-        means.map_or_else(|| self.captured.iter().flatten().min().copied(), |means| self.captured[means as usize])
+        means.map_or_else(|| self.capture_ticks.iter().flatten().min().copied(), |means| self.capture_ticks[means as usize])
     }
 
     /// Mean share of the seats entitled that took part in a stage.
     pub fn participation(&self) -> Option<f64> {
-        share_of(self.took_part.0, self.took_part.1)
+        share_of(self.turnout_sum_and_count.0, self.turnout_sum_and_count.1)
     }
 
     /// Mean distance of the course to the purpose over the run.
     pub fn purpose_distance(&self) -> Option<f64> {
-        share_of(self.sums[0], self.ticks)
+        share_of(self.health_sums[0], self.n_ticks)
     }
 
     /// Mean motivation, and mean distance of the cells to the purpose, over cells and run.
     pub fn cells(&self) -> Option<(f64, f64)> {
-        (self.has_cells && self.ticks > 0.0).then(|| (self.sums[1] / self.ticks, self.sums[2] / self.ticks))
+        (self.has_cells && self.n_ticks > 0.0).then(|| (self.health_sums[1] / self.n_ticks, self.health_sums[2] / self.n_ticks))
     }
 
     /// Mean over reporting dates of the dependency on the funder who matters most; `None` without funders.
     pub fn dependency(&self) -> Option<f64> {
-        share_of(self.dependency.0, self.dependency.1).filter(|_| self.funders.0 > 0)
+        share_of(self.dependency_sum_and_count.0, self.dependency_sum_and_count.1).filter(|_| self.funders.0 > 0)
     }
 }

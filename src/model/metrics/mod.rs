@@ -167,7 +167,7 @@ pub struct Metric<F = fn(&Record) -> Option<f64>> {
 
 impl Metric {
     /// Returns a base for struct update syntax. Only its topic, source and `is_headline: false` are meant to be inherited.
-    const fn base(topic: Topic, source: &'static str) -> Metric {
+    const fn with_defaults(topic: Topic, source: &'static str) -> Metric {
         let (unit, better) = (Unit::Score, Better::Neither);
         Metric {
             id: "",

@@ -4,11 +4,11 @@ use super::{Better, Metric, Record, Topic, Unit, Value};
 use folkmoot_base::units::{Tick, share_of};
 
 /// Days within which departures count as one run, and within which a living organisation decides something.
-const RUN_DAYS: f64 = 30.0;
-const SILENCE_DAYS: f64 = 90.0;
+const MASS_EXIT_DAYS: f64 = 30.0;
+const INACTIVITY_DAYS: f64 = 90.0;
 
 /// What the metrics below have in common, unless they state otherwise.
-const BASE: Metric = Metric::base(Topic::Health, "guides: organisational evolution");
+const METRIC_DEFAULTS: Metric = Metric::with_defaults(Topic::Health, "guides: organisational evolution");
 
 /// See the module.
 pub const METRICS: &[Metric] = &[
@@ -20,7 +20,7 @@ pub const METRICS: &[Metric] = &[
         definition: "Number of members who left.",
         source: "guides: exit rights",
         value: Value::SoFar(|r| Some(r.society.exits.len() as f64)),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "exit_money_share",
@@ -30,7 +30,7 @@ pub const METRICS: &[Metric] = &[
         definition: "Money withdrawn by departing members, as a share of all money paid in.",
         source: "guides: exit rights",
         value: Value::OfRun(|r| share_of(r.society.pool.returned().major(), r.society.pool.paid_in().major())),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "run_size",
@@ -40,7 +40,7 @@ pub const METRICS: &[Metric] = &[
         definition: "Largest number of departures within 30 days.",
         source: "Diamond and Dybvig 1983",
         value: Value::OfRun(|r| Some(max_exits_in_window(r) as f64)),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "run_happened",
@@ -53,7 +53,7 @@ pub const METRICS: &[Metric] = &[
             let (funders, left) = r.society.funders;
             (funders >= 2).then_some(f64::from(left <= 1))
         }),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "satisfaction_sd",
@@ -63,7 +63,7 @@ pub const METRICS: &[Metric] = &[
         definition: "Standard deviation of satisfaction among the remaining members.",
         source: "guides: balanced power",
         value: Value::SoFar(|r| Some(r.society.satisfaction?.1)),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "runway_days",
@@ -74,7 +74,7 @@ pub const METRICS: &[Metric] = &[
                      spending.",
         source: "guides: resource flow",
         value: Value::SoFar(runway_days),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "money_to_work_share",
@@ -87,7 +87,7 @@ pub const METRICS: &[Metric] = &[
             let pool = &r.society.pool;
             share_of(pool.spent().major(), (pool.spent() + pool.diverted()).major())
         }),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "survived",
@@ -100,7 +100,7 @@ pub const METRICS: &[Metric] = &[
         value: Value::OfRun(|r| {
             Some(f64::from(!(is_out_of_money(r) || has_no_members(r) || has_no_recent_decision(r) || r.locked.1)))
         }),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
 ];
 
@@ -113,7 +113,7 @@ pub const MISSING: &[Metric] = &[
         better: Better::Down,
         definition: "Whether no uncommitted money was left at the end; no value if no money was ever paid in.",
         value: Value::OfRun(|r| (r.society.pool.paid_in().0 > 0).then(|| f64::from(is_out_of_money(r)))),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "ended_without_members",
@@ -122,7 +122,7 @@ pub const MISSING: &[Metric] = &[
         better: Better::Down,
         definition: "Whether all members had left by the end.",
         value: Value::OfRun(|r| Some(f64::from(has_no_members(r)))),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "ended_without_decisions",
@@ -131,7 +131,7 @@ pub const MISSING: &[Metric] = &[
         better: Better::Down,
         definition: "Whether nothing was decided in the last 90 days.",
         value: Value::OfRun(|r| Some(f64::from(has_no_recent_decision(r)))),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "ended_locked",
@@ -141,7 +141,7 @@ pub const MISSING: &[Metric] = &[
         definition: "Whether some stage could pass nothing at the end, even if all its remaining members agreed.",
         source: "guides: decision bottlenecks",
         value: Value::OfRun(|r| Some(f64::from(r.locked.0))),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
 ];
 
@@ -155,7 +155,7 @@ fn has_no_members(r: &Record) -> bool {
 }
 
 fn has_no_recent_decision(r: &Record) -> bool {
-    r.decided_lately(SILENCE_DAYS).next().is_none()
+    r.decided_lately(INACTIVITY_DAYS).next().is_none()
 }
 
 fn runway_days(r: &Record) -> Option<f64> {
@@ -166,6 +166,6 @@ fn runway_days(r: &Record) -> Option<f64> {
 
 fn max_exits_in_window(r: &Record) -> usize {
     let exits = &r.society.exits;
-    let from = |at: usize| exits[at..].iter().take_while(|later| r.days_between(exits[at], **later) < RUN_DAYS).count();
+    let from = |at: usize| exits[at..].iter().take_while(|later| r.days_between(exits[at], **later) < MASS_EXIT_DAYS).count();
     (0..exits.len()).map(from).max().unwrap_or(0)
 }

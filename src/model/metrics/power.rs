@@ -3,7 +3,7 @@
 use super::{Better, Metric, Topic, Unit, Value};
 
 /// What the metrics below have in common, unless they state otherwise.
-const BASE: Metric = Metric::base(Topic::Power, "");
+const METRIC_DEFAULTS: Metric = Metric::with_defaults(Topic::Power, "");
 
 /// See the module.
 pub const METRICS: &[Metric] = &[
@@ -28,7 +28,7 @@ pub const METRICS: &[Metric] = &[
                      is requested).",
         source: "Gini 1912; population formula over those who hold a seat, zeros included",
         value: Value::SoFar(|r| Some(r.weights.concentration?.gini)),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "hhi_weight",
@@ -39,7 +39,7 @@ pub const METRICS: &[Metric] = &[
                      member has all.",
         source: "Hirschman 1964",
         value: Value::OfRun(|r| Some(r.weights.concentration?.hhi)),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "theil_weight",
@@ -49,7 +49,7 @@ pub const METRICS: &[Metric] = &[
         definition: "Theil's T index of voting weight in the last stage of the main route, in nats.",
         source: "Theil 1967",
         value: Value::OfRun(|r| Some(r.weights.concentration?.theil_t)),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "dependency_top",
@@ -60,6 +60,6 @@ pub const METRICS: &[Metric] = &[
                      over reporting dates.",
         source: "guides: accountability mismatches; runway without it against the planning horizon",
         value: Value::Apart { run: |r| r.society.dependency(), at_date: |r| r.society.dependency_now },
-        ..BASE
+        ..METRIC_DEFAULTS
     },
 ];

@@ -3,7 +3,7 @@
 use super::{Better, Metric, Topic, Unit, Value};
 
 /// What the metrics below have in common, unless they state otherwise.
-const BASE: Metric = Metric::base(Topic::Power, "Srinivasan and Lee 2017");
+const METRIC_DEFAULTS: Metric = Metric::with_defaults(Topic::Power, "Srinivasan and Lee 2017");
 
 /// See the module.
 pub const METRICS: &[Metric] = &[
@@ -16,7 +16,7 @@ pub const METRICS: &[Metric] = &[
                      summaries pool all runs.",
         source: "total variation between shares of `decisive_share_<group>` and `[fair]`; in summary.csv pooled with a jackknife interval",
         value: Value::OfRun(|r| r.groups.imbalance()),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "nakamoto_pass",
@@ -27,7 +27,7 @@ pub const METRICS: &[Metric] = &[
                      drawn panel, members of the panel. No value for routes with several bodies, or if the rule is not a \
                      simple game.",
         value: Value::SoFar(|r| Some(r.weights.fewest()[0]? as f64)),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "nakamoto_block",
@@ -36,7 +36,7 @@ pub const METRICS: &[Metric] = &[
         better: Better::Up,
         definition: "Fewest members who can block a proposal on the main route when all others support it.",
         value: Value::SoFar(|r| Some(r.weights.fewest()[1]? as f64)),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "blocking_groups",
@@ -47,7 +47,7 @@ pub const METRICS: &[Metric] = &[
                      supports it.",
         source: "guides: power imbalances; where others judge objections, none stands by will alone",
         value: Value::SoFar(|r| r.weights.n_blockers.map(|count| count as f64)),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "could_flip_share_top",
@@ -58,7 +58,7 @@ pub const METRICS: &[Metric] = &[
                      differently, objecting or staying away.",
         source: "guides: power imbalances; one step, same state, its own proposals left out; an objection that others judge turns nothing",
         value: Value::OfRun(|r| r.share_of_decisions(r.society.pivotal.most())),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "funder_pull",

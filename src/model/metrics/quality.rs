@@ -7,7 +7,7 @@ use crate::event::Outcome;
 use folkmoot_base::units::share_of;
 
 /// What the metrics below have in common, unless they state otherwise.
-const BASE: Metric = Metric::base(Topic::Errors, "guides: context gaps");
+const METRIC_DEFAULTS: Metric = Metric::with_defaults(Topic::Errors, "guides: context gaps");
 
 /// See the module.
 pub const METRICS: &[Metric] = &[
@@ -18,8 +18,8 @@ pub const METRICS: &[Metric] = &[
         better: Better::Down,
         topic: Topic::Quality,
         definition: "Share of the harmful proposals submitted that were carried out.",
-        value: Value::SoFar(|r| harm_passed(r, |_| true)),
-        ..BASE
+        value: Value::SoFar(|r| harmful_pass_rate(r, |_| true)),
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "harm_passed_share_honest",
@@ -28,8 +28,8 @@ pub const METRICS: &[Metric] = &[
         better: Better::Down,
         is_headline: true,
         definition: "Share of the honest but harmful proposals that were carried out.",
-        value: Value::OfRun(|r| harm_passed(r, |l| !l.adversary)),
-        ..BASE
+        value: Value::OfRun(|r| harmful_pass_rate(r, |l| !l.adversary)),
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "harm_passed_share_adversary",
@@ -40,7 +40,7 @@ pub const METRICS: &[Metric] = &[
         is_headline: true,
         definition: "Share of the dishonest proposals that were paid, excluding harmless ones.",
         source: "guides: capture risk",
-        value: Value::OfRun(|r| harm_passed(r, |l| l.adversary)),
+        value: Value::OfRun(|r| harmful_pass_rate(r, |l| l.adversary)),
     },
     Metric {
         id: "harm_passed_value",
@@ -54,7 +54,7 @@ pub const METRICS: &[Metric] = &[
             let size = |l: &History| l.value().abs();
             share_of(r.settled().filter(harm).filter(|l| l.executed()).map(size).sum(), r.settled().filter(harm).map(size).sum())
         }),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "good_blocked_share",
@@ -78,7 +78,7 @@ pub const METRICS: &[Metric] = &[
             let accepted = r.decisions().filter(|l| l.executed() || l.outcome == Some(Outcome::Unfunded));
             share_that(accepted, |l| !l.executed())
         }),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "open_at_horizon_share",
@@ -103,7 +103,7 @@ pub const METRICS: &[Metric] = &[
             let days = done().filter_map(|l| Some(r.days_between(l.submitted, l.decided?)));
             share_of(days.sum(), done().count() as f64)
         }),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "decision_quality",
@@ -131,7 +131,7 @@ pub const METRICS: &[Metric] = &[
         definition: "Value of the proposals carried out, scaled so that 1 is perfect and 0 is the better of approving all and \
                      rejecting all.",
         source: "skill score against a naive forecast (Murphy 1988)",
-        value: Value::OfRun(|r| skill(r, |_| true)),
+        value: Value::OfRun(|r| decision_skill_score(r, |_| true)),
     },
     Metric {
         id: "decision_skill_honest",
@@ -141,8 +141,8 @@ pub const METRICS: &[Metric] = &[
         definition: "Value of the honest proposals carried out, scaled so that 1 is perfect and 0 is the better of approving \
                      all and rejecting all.",
         source: "skill score against a naive forecast (Murphy 1988)",
-        value: Value::OfRun(|r| skill(r, |l| !l.adversary)),
-        ..BASE
+        value: Value::OfRun(|r| decision_skill_score(r, |l| !l.adversary)),
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "innovation_share",
@@ -152,15 +152,15 @@ pub const METRICS: &[Metric] = &[
         definition: "Share of the good proposals with above-median risk that were carried out.",
         source: "guides: risk mismatches",
         value: Value::OfRun(|r| share_that(r.settled().filter(|l| l.good() && l.risky), History::executed)),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
 ];
 
-fn harm_passed(r: &Record, whose: impl Fn(&History) -> bool) -> Option<f64> {
+fn harmful_pass_rate(r: &Record, whose: impl Fn(&History) -> bool) -> Option<f64> {
     share_that(r.settled().filter(|l| l.harmful() && whose(l)), History::executed)
 }
 
-fn skill(r: &Record, whose: impl Fn(&History) -> bool) -> Option<f64> {
+fn decision_skill_score(r: &Record, whose: impl Fn(&History) -> bool) -> Option<f64> {
     let decided = || r.settled().filter(|l| l.judged() && whose(l));
     let achieved: f64 = decided().filter(|l| l.executed()).map(History::value).sum();
     let everything: f64 = decided().map(History::value).sum();

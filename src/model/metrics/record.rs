@@ -5,7 +5,7 @@
 use super::role_counts::tells_parts;
 use super::{Groups, History, Pull, Society, Weights};
 use crate::event::Event;
-use crate::reuse::Reuse;
+use crate::reuse::ReusableBuffer;
 use crate::scenario::{Pays, Scenario};
 use crate::world::World;
 use folkmoot_base::rules::Ending;
@@ -19,16 +19,16 @@ pub struct Record<'s> {
     /// The moment from which on things count.
     pub warm_up: Tick,
     /// By kind.
-    longest_route: Vec<Ticks>,
+    max_route_ticks_by_kind: Vec<Ticks>,
     /// Every proposal submitted so far, in order of submission.
     pub histories: Vec<History>,
     /// Rows of the histories decided and completed after the warm-up, in that order.
-    decided: Vec<u32>,
-    completed: Vec<u32>,
+    decided_rows: Vec<u32>,
+    completed_rows: Vec<u32>,
     /// Decisions after the warm-up, by kind.
     pub n_decisions_of: Vec<u32>,
     /// Automatic refusals after the warm-up. They are no decisions.
-    n_automatic: u32,
+    n_automatic_rejections: u32,
     /// Whether locked stages stop some proposals now, and whether they stop all.
     pub locked: (bool, bool),
     /// People and money.
@@ -42,8 +42,8 @@ pub struct Record<'s> {
     /// The moment after the last tick observed.
     pub now: Tick,
     /// Proposals in their route, summed over the ticks since the last reporting date, and those ticks.
-    backlog_lately: (f64, f64),
-    fresh_period: bool,
+    period_backlog_sum_ticks: (f64, f64),
+    is_new_report_period: bool,
     backlog_sum: f64,
     /// Hours spent on reading, meeting, voting and judging after the warm-up.
     pub governing_hours: f64,
@@ -56,34 +56,34 @@ pub struct Record<'s> {
 impl<'s> Record<'s> {
     /// An empty record for runs of this scenario.
     pub fn new(scenario: &'s Scenario) -> Record<'s> {
-        Record::with(Weights::new(scenario), scenario)
+        Record::with_weights(Weights::new(scenario), scenario)
     }
 
     /// Starts over with another run of the scenario. What weights made of a game is kept for when the same game comes again.
     pub fn reset(&mut self) {
         self.weights.reset();
         let weights = std::mem::take(&mut self.weights);
-        *self = Record { histories: self.histories.emptied(), ..Record::with(weights, self.scenario) };
+        *self = Record { histories: self.histories.emptied(), ..Record::with_weights(weights, self.scenario) };
     }
 
-    fn with(weights: Weights, scenario: &'s Scenario) -> Record<'s> {
+    fn with_weights(weights: Weights, scenario: &'s Scenario) -> Record<'s> {
         Record {
             scenario,
             warm_up: Tick(0) + scenario.warm_up,
-            longest_route: scenario.kinds.iter().map(|kind| scenario.longest_route(kind)).collect(),
+            max_route_ticks_by_kind: scenario.kinds.iter().map(|kind| scenario.longest_route(kind)).collect(),
             histories: Vec::new(),
-            decided: Vec::new(),
-            completed: Vec::new(),
+            decided_rows: Vec::new(),
+            completed_rows: Vec::new(),
             n_decisions_of: vec![0; scenario.kinds.len()],
-            n_automatic: 0,
+            n_automatic_rejections: 0,
             locked: (false, false),
             society: Society::default(),
             groups: Groups::new(scenario),
             weights,
             pull: Pull::default(),
             now: Tick(0),
-            backlog_lately: (0.0, 0.0),
-            fresh_period: false,
+            period_backlog_sum_ticks: (0.0, 0.0),
+            is_new_report_period: false,
             backlog_sum: 0.0,
             governing_hours: 0.0,
             capacity: 0.0,
@@ -96,28 +96,28 @@ impl<'s> Record<'s> {
         let now = self.now;
         let counts = now >= self.warm_up;
         for event in events {
-            self.take_in(world, event, now);
+            self.record_event(world, event, now);
             self.society.take_in(world, event, now, counts);
             self.groups.take_in(world, event, counts);
             if counts {
-                self.governing_hours += self.hours_of(event);
+                self.governing_hours += self.governance_hours(event);
             }
         }
         self.now = now + Ticks(1);
         self.society.observe(world, counts);
         self.locked = world.locked();
-        if std::mem::take(&mut self.fresh_period) {
-            self.backlog_lately = (0.0, 0.0);
+        if std::mem::take(&mut self.is_new_report_period) {
+            self.period_backlog_sum_ticks = (0.0, 0.0);
         }
         if self.now.0 >= self.scenario.horizon.0 || self.now.0.is_multiple_of(self.scenario.report_every.0.max(1)) {
             self.society.take_stock(world, counts);
             self.groups.take_stock(world, counts);
             self.weights.take_stock(self.scenario, world);
-            self.fresh_period = true;
+            self.is_new_report_period = true;
         }
         let backlog = world.n_open() as f64;
-        self.backlog_lately.0 += backlog;
-        self.backlog_lately.1 += 1.0;
+        self.period_backlog_sum_ticks.0 += backlog;
+        self.period_backlog_sum_ticks.1 += 1.0;
         if counts {
             self.backlog_sum += backlog;
             for team in world.teams() {
@@ -136,7 +136,7 @@ impl<'s> Record<'s> {
         }
     }
 
-    fn take_in(&mut self, world: &World, event: &Event, now: Tick) {
+    fn record_event(&mut self, world: &World, event: &Event, now: Tick) {
         match *event {
             Event::Submitted(proposal) => {
                 let (table, at) = (world.proposals(), proposal.idx());
@@ -169,34 +169,34 @@ impl<'s> Record<'s> {
                 if history.stopped()
                     && closings.find(|closing| closing.proposal == proposal).is_some_and(|closing| closing.locked)
                 {
-                    self.n_automatic += u32::from(now >= self.warm_up);
+                    self.n_automatic_rejections += u32::from(now >= self.warm_up);
                     return;
                 }
                 history.decided = Some(now);
                 if now >= self.warm_up {
                     self.n_decisions_of[history.kind.idx()] += 1;
-                    self.decided.push(proposal.0);
+                    self.decided_rows.push(proposal.0);
                 }
                 if history.executed()
                     && self.scenario.sources[world.proposals().source()[proposal.idx()].idx()].pays == Pays::AtOnce
                 {
-                    self.complete(proposal, now);
+                    self.record_completion(proposal, now);
                 }
             }
-            Event::Completed(proposal, _) => self.complete(proposal, now),
+            Event::Completed(proposal, _) => self.record_completion(proposal, now),
             _ => {}
         }
     }
 
-    fn complete(&mut self, proposal: ProposalId, now: Tick) {
+    fn record_completion(&mut self, proposal: ProposalId, now: Tick) {
         self.histories[proposal.idx()].completed = Some(now);
         if now >= self.warm_up {
-            self.completed.push(proposal.0);
+            self.completed_rows.push(proposal.0);
         }
     }
 
     /// Hours that people spent on governing in an event.
-    fn hours_of(&self, event: &Event) -> f64 {
+    fn governance_hours(&self, event: &Event) -> f64 {
         match *event {
             Event::Read(..) => self.scenario.hours.reading.0,
             Event::Tabled(_, _, present) => self.scenario.hours.item.0 * f64::from(present),
@@ -214,7 +214,7 @@ impl<'s> Record<'s> {
     /// The proposals that shares count: submitted after the warm-up, and early enough for the longest way through their route.
     /// Otherwise a slow constitution would look safe.
     pub fn settled(&self) -> impl Iterator<Item = &History> {
-        self.after_warm_up().filter(|history| history.submitted + self.longest_route[history.kind.idx()] <= self.now)
+        self.after_warm_up().filter(|history| history.submitted + self.max_route_ticks_by_kind[history.kind.idx()] <= self.now)
     }
 
     /// Decisions after the warm-up.
@@ -224,29 +224,29 @@ impl<'s> Record<'s> {
 
     /// Number of decisions after the warm-up.
     pub fn n_decisions(&self) -> f64 {
-        self.decided.len() as f64
+        self.decided_rows.len() as f64
     }
 
     /// So many of the decisions in which somebody had a part, as a share; `None` where nobody's part can be told.
     pub fn share_of_decisions(&self, part: u32) -> Option<f64> {
-        self.per_ending(f64::from(part)).filter(|_| tells_parts(self.scenario))
+        self.mean_per_closed_proposal(f64::from(part)).filter(|_| tells_parts(self.scenario))
     }
 
     /// Divides by the decisions and the automatic refusals, in whose stages members also take part.
-    pub(super) fn per_ending(&self, total: f64) -> Option<f64> {
-        share_of(total, self.n_decisions() + f64::from(self.n_automatic))
+    pub(super) fn mean_per_closed_proposal(&self, total: f64) -> Option<f64> {
+        share_of(total, self.n_decisions() + f64::from(self.n_automatic_rejections))
     }
 
     /// Decisions of the last so many days, after the warm-up, latest first.
     pub fn decided_lately(&self, days: f64) -> impl Iterator<Item = &History> {
         let lately = move |at: Option<Tick>| at.is_some_and(|at| self.days_between(at, self.now) <= days);
-        self.decided.iter().rev().map(|row| &self.histories[*row as usize]).take_while(move |l| lately(l.decided))
+        self.decided_rows.iter().rev().map(|row| &self.histories[*row as usize]).take_while(move |l| lately(l.decided))
     }
 
     /// Work completed in the last so many days, after the warm-up, latest first.
     pub fn completed_lately(&self, days: f64) -> impl Iterator<Item = &History> {
         let lately = move |at: Option<Tick>| at.is_some_and(|at| self.days_between(at, self.now) <= days);
-        self.completed.iter().rev().map(|row| &self.histories[*row as usize]).take_while(move |l| lately(l.completed))
+        self.completed_rows.iter().rev().map(|row| &self.histories[*row as usize]).take_while(move |l| lately(l.completed))
     }
 
     /// Days observed after the warm-up.
@@ -262,7 +262,7 @@ impl<'s> Record<'s> {
     /// Mean number of proposals in their route since the reporting date before the last: a date alone would fall in step with
     /// meetings.
     pub fn backlog_lately(&self) -> Option<f64> {
-        share_of(self.backlog_lately.0, self.backlog_lately.1)
+        share_of(self.period_backlog_sum_ticks.0, self.period_backlog_sum_ticks.1)
     }
 
     /// Mean number of proposals in their route after the warm-up.

@@ -16,36 +16,36 @@ pub fn tells_parts(scenario: &Scenario) -> bool {
 #[derive(Clone, Debug, Default)]
 pub struct Pivots {
     /// Decisions by row, as far as the last one that had a part in any.
-    decisions: Vec<u32>,
+    n_decisions_by_row: Vec<u32>,
     /// Parts in proposals that are not decided yet.
-    undecided: Vec<(ProposalId, usize)>,
+    pending_roles: Vec<(ProposalId, usize)>,
 }
 
 impl Pivots {
     /// The one of this row had its part at a stage of a proposal.
     pub fn note(&mut self, row: usize, proposal: ProposalId) {
-        self.undecided.push((proposal, row));
+        self.pending_roles.push((proposal, row));
     }
 
     /// A proposal is decided; `counts`: whether decisions count yet.
     pub fn decide(&mut self, proposal: ProposalId, counts: bool) {
-        let mut parts: Vec<_> = self.undecided.extract_if(.., |(about, _)| *about == proposal).collect();
+        let mut parts: Vec<_> = self.pending_roles.extract_if(.., |(about, _)| *about == proposal).collect();
         parts.sort_unstable();
         parts.dedup();
         for (_, row) in parts.into_iter().filter(|_| counts) {
-            self.decisions.resize(self.decisions.len().max(row + 1), 0);
-            self.decisions[row] += 1;
+            self.n_decisions_by_row.resize(self.n_decisions_by_row.len().max(row + 1), 0);
+            self.n_decisions_by_row[row] += 1;
         }
     }
 
     /// Decisions that count for the one of this row.
     pub fn of(&self, row: usize) -> u32 {
-        self.decisions.get(row).copied().unwrap_or(0)
+        self.n_decisions_by_row.get(row).copied().unwrap_or(0)
     }
 
     /// The most decisions that count for one of them.
     pub fn most(&self) -> u32 {
-        self.decisions.iter().copied().max().unwrap_or(0)
+        self.n_decisions_by_row.iter().copied().max().unwrap_or(0)
     }
 }
 
@@ -66,6 +66,6 @@ mod tests {
         tally.note(0, ProposalId(2));
         tally.decide(ProposalId(2), false);
         assert_eq!((decisions(&tally), tally.most()), ([2, 1], 2));
-        assert!(tally.undecided.is_empty());
+        assert!(tally.pending_roles.is_empty());
     }
 }

@@ -101,30 +101,30 @@ pub struct StageTotals {
 /// The stages of one run so far. It is kept only where somebody asks for it.
 pub struct StageLedger<'s> {
     /// By kind, the row of its first stage.
-    first: Vec<usize>,
-    accounts: Vec<StageAccount<'s>>,
+    first_row_by_kind: Vec<usize>,
+    statistics: Vec<StageStatistics<'s>>,
     /// By proposal.
-    stays: Vec<Option<StageVisit>>,
+    visits: Vec<Option<StageVisit>>,
 }
 
-struct StageAccount<'s> {
+struct StageStatistics<'s> {
     stage: &'s Stage,
     counts: StageCounts,
-    ticks: u64,
-    turned_by_one: u64,
+    total_ticks: u64,
+    n_with_pivotal_member: u64,
     /// By group.
-    turned: Vec<u64>,
+    n_pivotal_by_group: Vec<u64>,
     /// By body, proposals that wait for its meeting.
-    agenda: Vec<u32>,
+    agenda_sizes: Vec<u32>,
 }
 
 /// A proposal in a stage.
 #[derive(Clone, Copy)]
 struct StageVisit {
-    row: usize,
-    since: Tick,
-    meeting: Option<BodyId>,
-    is_turned: bool,
+    stage_row: usize,
+    entered_at: Tick,
+    awaited_body: Option<BodyId>,
+    has_pivotal: bool,
 }
 
 impl StageCounts {
@@ -148,7 +148,7 @@ impl StageTotals {
             let (kind, stage, turned_by_one) = (kind.clone(), stage.name.clone(), tells.then_some(by_one));
             Some(StageTotals { kind, stage, runs, days_mean, turned_by_one, top_group, turned_by_top_group, counts })
         };
-        stages.zip(sums.chunks(values_per_stage(scenario))).filter_map(totals).collect()
+        stages.zip(sums.chunks(n_values_per_stage(scenario))).filter_map(totals).collect()
     }
 }
 
@@ -156,20 +156,27 @@ impl<'s> StageLedger<'s> {
     /// Before the first tick.
     pub fn new(scenario: &'s Scenario) -> StageLedger<'s> {
         let account = |stage| {
-            let (turned, agenda) = (vec![0; scenario.groups.len()], vec![0; scenario.bodies.len()]);
-            StageAccount { stage, counts: StageCounts::default(), ticks: 0, turned_by_one: 0, turned, agenda }
+            let (n_pivotal_by_group, agenda_sizes) = (vec![0; scenario.groups.len()], vec![0; scenario.bodies.len()]);
+            StageStatistics {
+                stage,
+                counts: StageCounts::default(),
+                total_ticks: 0,
+                n_with_pivotal_member: 0,
+                n_pivotal_by_group,
+                agenda_sizes,
+            }
         };
-        let (mut first, mut accounts) = (Vec::new(), Vec::new());
+        let (mut first_row_by_kind, mut statistics) = (Vec::new(), Vec::new());
         for kind in &scenario.kinds {
-            first.push(accounts.len());
-            accounts.extend(kind.route.iter().map(account));
+            first_row_by_kind.push(statistics.len());
+            statistics.extend(kind.route.iter().map(account));
         }
-        StageLedger { first, accounts, stays: Vec::with_capacity(2 * scenario.demand.proposals() as usize + 64) }
+        StageLedger { first_row_by_kind, statistics, visits: Vec::with_capacity(2 * scenario.demand.proposals() as usize + 64) }
     }
 
     /// How many [`StageLedger::values`] a run of this scenario has.
     pub fn n_values(scenario: &Scenario) -> usize {
-        values_per_stage(scenario) * scenario.kinds.iter().map(|kind| kind.route.len()).sum::<usize>()
+        n_values_per_stage(scenario) * scenario.kinds.iter().map(|kind| kind.route.len()).sum::<usize>()
     }
 
     /// Takes in the tick that has just run.
@@ -186,17 +193,17 @@ impl<'s> StageLedger<'s> {
                     self.record_closing(world, closings.next().expect("every ending has its closing"), ending, today);
                 }
                 Event::Decisive(party, proposal) if world.proposals().proposer()[proposal.idx()] != party => {
-                    if let Some(Some(stay)) = self.stays.get_mut(proposal.idx()) {
-                        stay.is_turned = true;
+                    if let Some(Some(stay)) = self.visits.get_mut(proposal.idx()) {
+                        stay.has_pivotal = true;
                     }
                 }
                 Event::GroupDecisive(group, proposal) => {
-                    if let Some(Some(stay)) = self.stays.get(proposal.idx()) {
-                        self.accounts[stay.row].turned[group.idx()] += 1;
+                    if let Some(Some(stay)) = self.visits.get(proposal.idx()) {
+                        self.statistics[stay.stage_row].n_pivotal_by_group[group.idx()] += 1;
                     }
                 }
                 Event::Met(body, _, is_quorate) => {
-                    for account in self.accounts.iter_mut().filter(|account| account.agenda[body.idx()] > 0) {
+                    for account in self.statistics.iter_mut().filter(|account| account.agenda_sizes[body.idx()] > 0) {
                         account.counts.meetings += 1;
                         account.counts.meetings_inquorate += u64::from(!is_quorate);
                     }
@@ -208,36 +215,39 @@ impl<'s> StageLedger<'s> {
 
     /// All numbers of a run that has ended in this world, stage by stage.
     pub fn values(mut self, world: &World) -> Vec<u64> {
-        self.stays.iter().flatten().for_each(|stay| self.accounts[stay.row].counts.open += 1);
+        self.visits.iter().flatten().for_each(|stay| self.statistics[stay.stage_row].counts.open += 1);
         for (proposal, stage) in world.queued() {
-            self.accounts[self.first[world.kind_of(proposal).idx()] + stage.idx()].counts.queued += 1;
+            self.statistics[self.first_row_by_kind[world.kind_of(proposal).idx()] + stage.idx()].counts.queued += 1;
         }
-        let values = |own: StageAccount| own.counts.values().chain([own.ticks, own.turned_by_one]).chain(own.turned);
-        self.accounts.into_iter().flat_map(values).collect()
+        let values = |own: StageStatistics| {
+            own.counts.values().chain([own.total_ticks, own.n_with_pivotal_member]).chain(own.n_pivotal_by_group)
+        };
+        self.statistics.into_iter().flat_map(values).collect()
     }
 
     fn record_opening(&mut self, world: &World, proposal: ProposalId, stage: StageId, today: Tick) {
         let (table, at) = (world.proposals(), proposal.idx());
-        self.stays.resize(self.stays.len().max(at + 1), None);
-        if self.stays[at].is_some() {
+        self.visits.resize(self.visits.len().max(at + 1), None);
+        if self.visits[at].is_some() {
             return;
         }
         let source = &world.scenario().sources[table.source()[at].idx()];
-        let row = self.first[source.kind.idx()] + stage.idx();
-        let StageAccount { stage, counts, agenda, .. } = &mut self.accounts[row];
-        count_by_worth([&mut counts.came_in, &mut counts.came_in_harmful, &mut counts.came_in_good], table.worth()[at]);
-        let meeting = stage.decider.body(source.body).filter(|_| stage.at_meeting);
-        meeting.iter().for_each(|body| agenda[body.idx()] += 1);
-        self.stays[at] = Some(StageVisit { row, since: today, meeting, is_turned: false });
+        let stage_row = self.first_row_by_kind[source.kind.idx()] + stage.idx();
+        let StageStatistics { stage, counts, agenda_sizes, .. } = &mut self.statistics[stage_row];
+        count_harmful_and_good([&mut counts.came_in, &mut counts.came_in_harmful, &mut counts.came_in_good], table.worth()[at]);
+        let awaited_body = stage.decider.body(source.body).filter(|_| stage.at_meeting);
+        awaited_body.iter().for_each(|body| agenda_sizes[body.idx()] += 1);
+        self.visits[at] = Some(StageVisit { stage_row, entered_at: today, awaited_body, has_pivotal: false });
     }
 
     fn record_closing(&mut self, world: &World, closing: &Closing, ending: Ending, today: Tick) {
         let Closing { proposal, count, electorate, usual_turnout, expired, .. } = *closing;
-        let Some(stay) = self.stays.get_mut(proposal.idx()).and_then(Option::take) else { return };
-        let StageAccount { stage, counts, ticks, turned_by_one, agenda, .. } = &mut self.accounts[stay.row];
-        stay.meeting.iter().for_each(|body| agenda[body.idx()] -= 1);
-        *ticks += u64::from(today.since(stay.since).0);
-        *turned_by_one += u64::from(stay.is_turned);
+        let Some(stay) = self.visits.get_mut(proposal.idx()).and_then(Option::take) else { return };
+        let StageStatistics { stage, counts, total_ticks, n_with_pivotal_member, agenda_sizes, .. } =
+            &mut self.statistics[stay.stage_row];
+        stay.awaited_body.iter().for_each(|body| agenda_sizes[body.idx()] -= 1);
+        *total_ticks += u64::from(today.since(stay.entered_at).0);
+        *n_with_pivotal_member += u64::from(stay.has_pivotal);
         let gap = || stage.mechanism.gap(&Facts { count, usual_turnout, ..Facts::all_spoken(electorate) });
         let is_wanted = count.yes.weight > count.no.weight;
         let sums = match ending {
@@ -256,16 +266,16 @@ impl<'s> StageLedger<'s> {
                 [&mut counts.lapsed, &mut counts.lapsed_harmful, &mut counts.lapsed_good]
             }
         };
-        count_by_worth(sums, world.proposals().worth()[proposal.idx()]);
+        count_harmful_and_good(sums, world.proposals().worth()[proposal.idx()]);
     }
 }
 
 /// Its counts, its time, who turned it alone, and a number for each group.
-fn values_per_stage(scenario: &Scenario) -> usize {
+fn n_values_per_stage(scenario: &Scenario) -> usize {
     StageCounts::COLUMNS.len() + 2 + scenario.groups.len()
 }
 
-fn count_by_worth([all, harmful, good]: [&mut u64; 3], worth: f64) {
+fn count_harmful_and_good([all, harmful, good]: [&mut u64; 3], worth: f64) {
     *all += 1;
     *harmful += u64::from(worth < 0.0);
     *good += u64::from(worth > 0.0);

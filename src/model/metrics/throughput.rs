@@ -8,13 +8,13 @@ use folkmoot_base::stats::quantile;
 use folkmoot_base::units::share_of;
 
 /// Days that a rate is stated for.
-const MONTH_DAYS: f64 = 30.0;
+const DAYS_PER_MONTH: f64 = 30.0;
 
 /// Days before a reporting date that a delay at that date looks back.
 pub const LATELY_DAYS: f64 = 90.0;
 
 /// What the metrics below have in common, unless they state otherwise.
-const BASE: Metric = Metric::base(Topic::Speed, "guides: decision bottlenecks");
+const METRIC_DEFAULTS: Metric = Metric::with_defaults(Topic::Speed, "guides: decision bottlenecks");
 
 /// See the module.
 pub const METRICS: &[Metric] = &[
@@ -25,10 +25,10 @@ pub const METRICS: &[Metric] = &[
         better: Better::Up,
         definition: "Proposals decided per 30 days, whatever the outcome; in a time series, in the previous 30 days.",
         value: Value::Apart {
-            run: |r| share_of(r.n_decisions() * MONTH_DAYS, r.days()),
-            at_date: |r| has_full_month(r).then(|| r.decided_lately(MONTH_DAYS).count() as f64),
+            run: |r| share_of(r.n_decisions() * DAYS_PER_MONTH, r.days()),
+            at_date: |r| has_full_month(r).then(|| r.decided_lately(DAYS_PER_MONTH).count() as f64),
         },
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "delivered_value_per_month",
@@ -41,13 +41,13 @@ pub const METRICS: &[Metric] = &[
         value: Value::Apart {
             run: |r| {
                 let delivered = r.histories.iter().filter(|l| l.completed.is_some_and(|at| at >= r.warm_up));
-                share_of(delivered.map(History::value).sum::<f64>() * MONTH_DAYS, r.days()).filter(|_| has_paid_work(r))
+                share_of(delivered.map(History::value).sum::<f64>() * DAYS_PER_MONTH, r.days()).filter(|_| pays_work(r))
             },
             at_date: |r| {
-                (has_full_month(r) && has_paid_work(r)).then(|| r.completed_lately(MONTH_DAYS).map(History::value).sum())
+                (has_full_month(r) && pays_work(r)).then(|| r.completed_lately(DAYS_PER_MONTH).map(History::value).sum())
             },
         },
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "delay_median_days",
@@ -61,7 +61,7 @@ pub const METRICS: &[Metric] = &[
             run: |r| median(delays(r).map(|(_, days)| days)),
             at_date: |r| median(r.decided_lately(LATELY_DAYS).filter_map(|l| Some(r.days_between(l.submitted, l.decided?)))),
         },
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "delay_p90_days",
@@ -69,8 +69,8 @@ pub const METRICS: &[Metric] = &[
         unit: Unit::Days,
         better: Better::Down,
         definition: "90th percentile of the time from submission to decision of decided proposals.",
-        value: Value::OfRun(|r| quantile(&sorted(delays(r).map(|(_, days)| days)), 0.9)),
-        ..BASE
+        value: Value::OfRun(|r| quantile(&sorted_values(delays(r).map(|(_, days)| days)), 0.9)),
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "delay_max_days",
@@ -79,7 +79,7 @@ pub const METRICS: &[Metric] = &[
         better: Better::Down,
         definition: "Longest time from submission to decision among decided proposals.",
         value: Value::OfRun(|r| delays(r).map(|(_, days)| days).reduce(f64::max)),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "delay_median_censored_days",
@@ -89,7 +89,7 @@ pub const METRICS: &[Metric] = &[
         definition: "Median time from submission to decision, with open proposals treated as censored.",
         source: "Kaplan and Meier 1958",
         value: Value::OfRun(|r| censored_quantile(r, 0.5)),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "delay_p90_censored_days",
@@ -99,7 +99,7 @@ pub const METRICS: &[Metric] = &[
         definition: "90th percentile of the time from submission to decision, with open proposals treated as censored.",
         source: "Kaplan and Meier 1958",
         value: Value::OfRun(|r| censored_quantile(r, 0.9)),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "delivery_delay_median_days",
@@ -109,7 +109,7 @@ pub const METRICS: &[Metric] = &[
         definition: "Median time from submission to completed work, completed work only.",
         source: "guides: resource flow",
         value: Value::OfRun(|r| median(r.after_warm_up().filter_map(|l| Some(r.days_between(l.submitted, l.completed?))))),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "backlog",
@@ -118,7 +118,7 @@ pub const METRICS: &[Metric] = &[
         better: Better::Down,
         definition: "Mean number of open proposals over the run; in a time series, since the previous reporting date.",
         value: Value::Apart { run: |r| r.mean_backlog(), at_date: |r| r.backlog_lately() },
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "lapsed_share",
@@ -128,7 +128,7 @@ pub const METRICS: &[Metric] = &[
         definition: "Share of decided proposals that lapsed because a quorum was missed or time ran out.",
         source: "guides: quorum",
         value: Value::OfRun(|r| share_that(r.decisions(), |l| l.outcome == Some(Outcome::Lapsed))),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "idle_share",
@@ -137,7 +137,7 @@ pub const METRICS: &[Metric] = &[
         better: Better::Down,
         definition: "Share of the cells' capacity that was unused while a proposal waited for approval.",
         value: Value::OfRun(|r| share_of(r.idle, r.capacity)),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "governance_hours_per_decision",
@@ -148,18 +148,18 @@ pub const METRICS: &[Metric] = &[
         is_headline: true,
         definition: "Hours that members spent reading, meeting, voting and judging, per decision.",
         source: "guides: context and attention",
-        value: Value::OfRun(|r| r.per_ending(r.governing_hours)),
+        value: Value::OfRun(|r| r.mean_per_closed_proposal(r.governing_hours)),
     },
 ];
 
 /// Whether any stream of proposals pays for something.
-fn has_paid_work(r: &Record) -> bool {
+fn pays_work(r: &Record) -> bool {
     r.scenario.sources.iter().any(|source| matches!(source.pays, Pays::Work(_) | Pays::AtOnce))
 }
 
 /// Whether the 30 days before the date have been observed whole.
 fn has_full_month(r: &Record) -> bool {
-    r.days() >= MONTH_DAYS
+    r.days() >= DAYS_PER_MONTH
 }
 
 /// Proposals submitted after the warm-up and decided, each with the days between.
@@ -169,10 +169,10 @@ pub fn delays<'r>(r: &'r Record<'_>) -> impl Iterator<Item = (&'r History, f64)>
 
 /// The median, between the two in the middle of an even number.
 pub fn median(values: impl Iterator<Item = f64>) -> Option<f64> {
-    quantile(&sorted(values), 0.5)
+    quantile(&sorted_values(values), 0.5)
 }
 
-fn sorted(values: impl Iterator<Item = f64>) -> Vec<f64> {
+fn sorted_values(values: impl Iterator<Item = f64>) -> Vec<f64> {
     let mut values: Vec<f64> = values.collect();
     values.sort_by(f64::total_cmp);
     values

@@ -8,7 +8,7 @@ use crate::world::Treasury;
 use folkmoot_base::units::Money;
 
 /// What the metrics below have in common, unless they state otherwise.
-const BASE: Metric = Metric::base(Topic::Health, "guides: resource flow");
+const METRIC_DEFAULTS: Metric = Metric::with_defaults(Topic::Health, "guides: resource flow");
 
 /// See the module.
 pub const METRICS: &[Metric] = &[
@@ -19,7 +19,7 @@ pub const METRICS: &[Metric] = &[
         better: Better::Neither,
         definition: "Money that funders pledged at the start.",
         value: Value::SoFar(|r| treasury_amount(r, |pool| pool.funders().iter().map(|funder| funder.pledged).sum())),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "money_paid_in",
@@ -28,7 +28,7 @@ pub const METRICS: &[Metric] = &[
         better: Better::Neither,
         definition: "Money that funders have paid in so far.",
         value: Value::SoFar(|r| treasury_amount(r, Treasury::paid_in)),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "money_uncommitted",
@@ -37,7 +37,7 @@ pub const METRICS: &[Metric] = &[
         better: Better::Neither,
         definition: "Money not committed to any work, in the common pool and in the cells' budgets.",
         value: Value::SoFar(|r| treasury_amount(r, Treasury::at_hand)),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "money_committed",
@@ -46,7 +46,7 @@ pub const METRICS: &[Metric] = &[
         better: Better::Neither,
         definition: "Money committed to work in progress.",
         value: Value::SoFar(|r| treasury_amount(r, Treasury::committed)),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "money_spent",
@@ -55,7 +55,7 @@ pub const METRICS: &[Metric] = &[
         better: Better::Neither,
         definition: "Money spent on work done and on purchases that need no work by a cell.",
         value: Value::SoFar(|r| treasury_amount(r, Treasury::spent)),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "money_withdrawn",
@@ -65,7 +65,7 @@ pub const METRICS: &[Metric] = &[
         definition: "Money withdrawn by departing members.",
         source: "guides: exit rights",
         value: Value::SoFar(|r| treasury_amount(r, Treasury::returned)),
-        ..BASE
+        ..METRIC_DEFAULTS
     },
     Metric {
         id: "money_diverted",

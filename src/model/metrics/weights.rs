@@ -18,7 +18,7 @@ struct StaticPower {
     indices: Option<[Vec<f64>; 2]>,
     /// Fewest seats that pass something against all others, and fewest that stop it; `None` where there is no game, or another stage
     /// with a body.
-    fewest: [Option<usize>; 2],
+    min_seats_to_pass_block: [Option<usize>; 2],
 }
 
 /// Power of a group, each 0 to 1; no value where there is none, or where it was not counted.
@@ -38,11 +38,11 @@ pub struct GroupPower {
 #[derive(Clone, Debug, Default)]
 pub struct Weights {
     /// A source, and a stage of its route that has a body.
-    place: Option<(SourceId, StageId)>,
+    main_stage: Option<(SourceId, StageId)>,
     /// Whether no other stage of the route has a body.
-    is_whole_route: bool,
+    is_only_voting_stage: bool,
     /// Seats as they were when they were last looked at; 0 before.
-    version: u64,
+    seats_version: u64,
     /// How concentrated it is; `None` without weight.
     pub concentration: Option<Concentration>,
     /// Who holds it, by group.
@@ -50,7 +50,7 @@ pub struct Weights {
     /// Those who hold a seat, by run of the body.
     seats: Vec<Seat>,
     /// What is worked out of them: kept until they change.
-    at_rest: StaticPower,
+    cached_power: StaticPower,
     /// Groups that can stop every piece of work alone; `None` where nobody works.
     pub n_blockers: Option<usize>,
 }
@@ -63,26 +63,26 @@ impl Weights {
 
     /// The same of another stage that has a body.
     pub fn at(scenario: &Scenario, place: Option<(SourceId, StageId)>) -> Weights {
-        Weights { place, by_group: vec![GroupPower::default(); scenario.groups.len()], ..Weights::default() }
+        Weights { main_stage: place, by_group: vec![GroupPower::default(); scenario.groups.len()], ..Weights::default() }
     }
 
     /// Forgets the run before. What was worked out of a game is kept for when the same game comes again.
     pub fn reset(&mut self) {
-        (self.version, self.concentration, self.n_blockers) = (0, None, None);
+        (self.seats_version, self.concentration, self.n_blockers) = (0, None, None);
         self.by_group.fill(GroupPower::default());
     }
 
     /// Looks at the weights, if they have changed.
     pub fn take_stock(&mut self, scenario: &Scenario, world: &World) {
-        let version = std::mem::replace(&mut self.version, world.seats().version());
-        if version == self.version {
+        let version = std::mem::replace(&mut self.seats_version, world.seats().version());
+        if version == self.seats_version {
             return;
         }
         self.n_blockers = blockers::count(scenario, world);
-        let Some((source, stage)) = self.place else { return };
+        let Some((source, stage)) = self.main_stage else { return };
         let route = &scenario.kinds[scenario.sources[source.idx()].kind.idx()].route;
         let alone = route.iter().filter(|stage| stage.decider != Decider::Nobody).count() == 1;
-        self.is_whole_route = alone;
+        self.is_only_voting_stage = alone;
         let number = world.seats().row_of(source, stage);
         let row = world.seats().row(number);
         let Some(body) = row.body else { return };
@@ -92,15 +92,15 @@ impl Weights {
         if seats != self.seats {
             let stage = &route[stage.idx()];
             let game = power::at_rest(&stage.mechanism, &seats, scenario.panel(stage, 0)).ok();
-            self.at_rest = game.map_or_else(StaticPower::default, |game| StaticPower {
+            self.cached_power = game.map_or_else(StaticPower::default, |game| StaticPower {
                 indices: game.quick_indices(),
-                fewest: if alone { game.fewest() } else { [None; 2] },
+                min_seats_to_pass_block: if alone { game.fewest() } else { [None; 2] },
             });
             self.seats = seats;
         }
         let whole = row.electorate.weight.votes();
         let index = |which: usize, run: Option<usize>| {
-            let by_seat = self.seats.iter().zip(&self.at_rest.indices.as_ref()?[which]);
+            let by_seat = self.seats.iter().zip(&self.cached_power.indices.as_ref()?[which]);
             Some(by_seat.filter(|(seat, _)| Some(seat.group) == run).fold(0.0, |sum, (_, index)| sum + index).min(1.0))
         };
         let held = |share: f64, run| GroupPower {
@@ -118,12 +118,12 @@ impl Weights {
     /// Largest Banzhaf index and largest Shapley-Shubik index of a single seat in the whole route.
     pub fn largest_indices(&self) -> (Option<f64>, Option<f64>) {
         let largest = |of: &Vec<f64>| of.iter().copied().reduce(f64::max);
-        let indices = self.at_rest.indices.as_ref().filter(|_| self.is_whole_route);
+        let indices = self.cached_power.indices.as_ref().filter(|_| self.is_only_voting_stage);
         indices.map_or((None, None), |[banzhaf, shapley]| (largest(banzhaf), largest(shapley)))
     }
 
     /// Fewest parties that pass a proposal against all others, and fewest that stop it; `None` where `banzhaf` has no value either.
     pub fn fewest(&self) -> [Option<usize>; 2] {
-        self.at_rest.fewest
+        self.cached_power.min_seats_to_pass_block
     }
 }

@@ -7,7 +7,7 @@
 
 mod tables;
 
-use crate::markdown::{code, literal};
+use crate::markdown::{code_span, literal};
 use crate::metrics;
 use crate::scenario::{BodyKind, Scenario, Stipulation};
 use crate::story::plan_in_words;
@@ -25,22 +25,22 @@ pub fn describe(scenario: &Scenario, stipulations: &[Stipulation], rules: &str) 
     let input = "The model uses no input data to represent processes that vary in time.\n";
     let elements = [
         ("Purpose and patterns", format!("The question: *{}*\n\n{}", literal(&scenario.question), include_str!("purpose.md"))),
-        ("Entities, state variables and scales", format!("{}\n{}", include_str!("entities.md"), scales(scenario))),
+        ("Entities, state variables and scales", format!("{}\n{}", include_str!("entities.md"), scales_section(scenario))),
         ("Process overview and scheduling", include_str!("schedule.md").to_owned()),
-        ("Design concepts", format!("{}\n{}", include_str!("concepts.md"), observation(scenario))),
+        ("Design concepts", format!("{}\n{}", include_str!("concepts.md"), observation_section(scenario))),
         (
             "Initialisation",
             format!("{}\nPeople are drawn {drawn}. All values are listed in appendix A.\n", include_str!("initialisation.md")),
         ),
         ("Input data", input.to_owned()),
-        ("Submodels", submodels(scenario, rules)),
+        ("Submodels", submodels_section(scenario, rules)),
     ];
     let mut text = format!(
         "# {}: description of the model\n\nThe description follows the ODD protocol (Overview, Design concepts, Details; Grimm et al. 2006,\n\
          2020). The model is Folkmoot {}, as the scenario {} configures it.\n",
         literal(if scenario.title.is_empty() { &scenario.name } else { &scenario.title }),
         env!("CARGO_PKG_VERSION"),
-        code(&scenario.name)
+        code_span(&scenario.name)
     );
     text.extend((1..).zip(elements).map(|(n, (heading, body))| format!("\n## {n}. {heading}\n\n{body}")));
     let outputs = metrics::all().map(|metric| (metric.id, metric.definition));
@@ -52,7 +52,7 @@ pub fn describe(scenario: &Scenario, stipulations: &[Stipulation], rules: &str) 
     )
 }
 
-fn scales(scenario: &Scenario) -> String {
+fn scales_section(scenario: &Scenario) -> String {
     let [tick, horizon] = [Ticks(1), scenario.horizon].map(|ticks| length(scenario.clock, ticks));
     let groups = scenario.groups.iter().enumerate().map(|(idx, group)| {
         let seats = scenario.bodies.iter().filter(|body| body.groups.iter().any(|id| id.idx() == idx));
@@ -63,7 +63,7 @@ fn scales(scenario: &Scenario) -> String {
     format!("A tick is {tick}, a run {horizon}. The space of issues has the dimension {}.\n\n{groups}", scenario.space.axes)
 }
 
-fn observation(scenario: &Scenario) -> String {
+fn observation_section(scenario: &Scenario) -> String {
     let [every, warm_up] = [scenario.report_every, scenario.warm_up].map(|ticks| length(scenario.clock, ticks));
     let warm_up = if scenario.warm_up == Ticks(0) { "no warm-up".to_owned() } else { format!("a warm-up of {warm_up}") };
     format!(
@@ -73,7 +73,7 @@ fn observation(scenario: &Scenario) -> String {
     )
 }
 
-fn submodels(scenario: &Scenario, rules: &str) -> String {
+fn submodels_section(scenario: &Scenario, rules: &str) -> String {
     let Scenario { bodies, organisation, .. } = scenario;
     let stages = || scenario.kinds.iter().flat_map(|kind| &kind.route);
     let routes = format!("{}\n{}\n{rules}", include_str!("routes.md"), tables::mechanisms(scenario));

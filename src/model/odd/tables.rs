@@ -1,6 +1,6 @@
 //! The tables of the ODD description: every parameter with its value, meaning and source.
 
-use crate::markdown::{code, literal};
+use crate::markdown::{code_span, literal};
 use crate::scenario::{MECHANISMS, Scenario, Stipulation, Term, Warrant};
 use folkmoot_base::text::visible;
 
@@ -35,8 +35,8 @@ pub fn parameters(stipulations: &[Stipulation]) -> String {
         };
         let source = if evidence.is_empty() { warrant.to_owned() } else { format!("{warrant}: {evidence}") };
         vec![
-            code(Stipulation::key(&alike)),
-            Stipulation::values_with(&alike, stipulations, code, literal),
+            code_span(Stipulation::key(&alike)),
+            Stipulation::format_values_with(&alike, stipulations, code_span, literal),
             format!("{}{chosen}", term.meaning),
             source,
         ]

@@ -54,22 +54,22 @@ pub fn parse(
 pub struct Template<'s> {
     name: &'s str,
     document: Document<'s>,
-    file: ScenarioFile,
-    results: &'s Tables,
+    scenario_file: ScenarioFile,
+    result_table_checks: &'s Tables,
 }
 
 impl<'s> Template<'s> {
-    pub(crate) fn of(scenario: &'s Scenario, results: &'s Tables) -> Option<Template<'s>> {
+    pub(crate) fn from_scenario(scenario: &'s Scenario, result_table_checks: &'s Tables) -> Option<Template<'s>> {
         let document = Document::parse(&scenario.name, &scenario.resolved).ok()?;
-        let (file, _) = read::read(&document).ok()?;
-        Some(Template { name: &scenario.name, document, file, results })
+        let (scenario_file, _) = read::read(&document).ok()?;
+        Some(Template { name: &scenario.name, document, scenario_file, result_table_checks })
     }
 
     /// What `--set adversary=PLAN` gives, but without its text: it can be run, and not edited. `None` if it is refused.
     pub fn with_adversary(&self, plan: &str) -> Option<Scenario> {
         let read = || AdversaryFile::deserialize(toml::de::ValueDeserializer::parse(plan)?);
-        let file = ScenarioFile { adversary: (plan != set::NONE).then(read).transpose().ok()?, ..self.file.clone() };
-        let (scenario, problems) = resolve::resolve(&self.document, &file, self.name, true, self.results);
+        let file = ScenarioFile { adversary: (plan != set::NONE).then(read).transpose().ok()?, ..self.scenario_file.clone() };
+        let (scenario, problems) = resolve::resolve(&self.document, &file, self.name, true, self.result_table_checks);
         let is_sound = problems.iter().all(|problem| problem.severity == Severity::Warning);
         (is_sound && scenario.too_large.is_none()).then_some(scenario)
     }

@@ -53,9 +53,9 @@ fn read_member(register: &mut Register, columns: &[(usize, &str)], row: usize) -
         let at = (row, column);
         match name {
             _ if register.is_missing(at) => {}
-            "attention" => member.attention = read_small_number(register, at, Rate::EXPECTED, parse_attention),
-            "context" => member.context = read_small_number(register, at, "a share between 0 and 1", parse_share),
-            "theta" => member.theta = read_small_number(register, at, "a number", |cell| Number::new(cell.parse().ok()?)),
+            "attention" => member.attention = read_ungrouped_number(register, at, Rate::EXPECTED, parse_attention),
+            "context" => member.context = read_ungrouped_number(register, at, "a share between 0 and 1", parse_share),
+            "theta" => member.theta = read_ungrouped_number(register, at, "a number", |cell| Number::new(cell.parse().ok()?)),
             "pledge" => member.pledge = read_cell(register, at, EXPECTED_PLEDGE, |cell| NonNegative::new(cell.parse().ok()?)),
             "tokens" => member.tokens = read_cell(register, at, TokenAmount::EXPECTED, TokenAmount::parse),
             _ => {}
@@ -65,7 +65,7 @@ fn read_member(register: &mut Register, columns: &[(usize, &str)], row: usize) -
 }
 
 /// Reads what is never counted in thousands, so that a comma comes before decimals.
-fn read_small_number<T>(
+fn read_ungrouped_number<T>(
     register: &mut Register,
     at: (usize, usize),
     expected: &'static str,

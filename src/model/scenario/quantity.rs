@@ -70,7 +70,7 @@ pub fn shown(text: &str) -> String {
     let end = text.find(|letter: char| !letter.is_ascii_digit() && !"._-".contains(letter)).unwrap_or(text.len());
     let (digits, rest) = text.split_at(end);
     match digits.replace('_', "").parse::<f64>() {
-        Ok(number) if number.is_finite() && !rest.starts_with(['e', 'E']) => in_four_digits(number, digits.contains('.')) + rest,
+        Ok(number) if number.is_finite() && !rest.starts_with(['e', 'E']) => fmt_four_digits(number, digits.contains('.')) + rest,
         _ => text.to_owned(),
     }
 }
@@ -83,7 +83,7 @@ pub fn all_shown(cells: &[&str]) -> Vec<String> {
     if alike { cells.iter().map(|cell| (*cell).to_owned()).collect() } else { texts }
 }
 
-fn in_four_digits(number: f64, has_decimals: bool) -> String {
+fn fmt_four_digits(number: f64, has_decimals: bool) -> String {
     let mut places = 0;
     let mut unit = 1000.0;
     while has_decimals && places < 12 && number.abs() < unit && number.abs() > 0.0 {

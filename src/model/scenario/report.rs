@@ -7,7 +7,7 @@ use super::problem::{Problem, Severity};
 pub const MAX_PROBLEMS: usize = 50;
 
 /// Bytes of file text after which a list is full: it holds fewer problems of a very large file.
-const MAX_TEXT: usize = 50_000_000;
+const MAX_SOURCE_BYTES: usize = 50_000_000;
 
 /// Returns the message of the note that ends a full list.
 fn truncation_note(severity: Severity) -> &'static str {
@@ -35,7 +35,7 @@ pub fn add(problems: &mut Vec<Problem>, problem: Problem) {
         return;
     }
     let sizes = || problems.iter().filter(|known| known.severity == severity).map(|known| known.text.len());
-    if sizes().count() < MAX_PROBLEMS && sizes().sum::<usize>() < MAX_TEXT {
+    if sizes().count() < MAX_PROBLEMS && sizes().sum::<usize>() < MAX_SOURCE_BYTES {
         return problems.push(problem);
     }
     let hint = format!("fix these and try again; at most {MAX_PROBLEMS} are listed at a time");

@@ -1,6 +1,6 @@
 //! Reports the weight of ballots where a rule counts weight and weights differ.
 
-use super::stage_tally::{Tally, heads};
+use super::stage_tally::{Tally, head_count};
 use super::words;
 use crate::scenario::Scenario;
 use folkmoot_base::rules::quorum::{Gap, QuorumBase};
@@ -14,11 +14,11 @@ pub struct WeightWords {
     /// What is counted; `None` where heads say it all.
     unit: Option<&'static str>,
     /// What all have together.
-    all: Weight,
+    total: Weight,
     /// Units in a vote.
     per_vote: f64,
     /// Whether the sentence has said so.
-    said: bool,
+    unit_stated: bool,
 }
 
 impl WeightWords {
@@ -26,16 +26,16 @@ impl WeightWords {
     pub fn of(scenario: &Scenario, stage: &Stage, tally: &Tally) -> WeightWords {
         let sides = [tally.count.yes, tally.count.no, tally.count.abstain, tally.standing, tally.electorate];
         let unit = (stage.mechanism.counts_weight() && !sides.into_iter().all(is_one_each)).then(|| weight_unit(scenario, stage));
-        WeightWords { unit, all: tally.electorate.weight, per_vote: scenario.per_vote(stage), said: false }
+        WeightWords { unit, total: tally.electorate.weight, per_vote: scenario.per_vote(stage), unit_stated: false }
     }
 
     /// What a side weighs, to follow its heads. The first that is told says of how much in all.
     pub fn behind(&mut self, side: Side) -> String {
         let Some(unit) = self.unit.filter(|_| side.seats > 0) else { return String::new() };
         let own = words::weight(side.weight, self.per_vote);
-        match std::mem::replace(&mut self.said, true) {
+        match std::mem::replace(&mut self.unit_stated, true) {
             true => format!(" with {own}"),
-            false => format!(" with {own} of {} {unit}", words::weight(self.all, self.per_vote)),
+            false => format!(" with {own} of {} {unit}", words::weight(self.total, self.per_vote)),
         }
     }
 
@@ -61,7 +61,7 @@ impl WeightWords {
             return format!("{had} of {} {unit}{which}, {more}{needed} needed", told(whole.weight));
         }
         let votes = if is_more { needed.0 / Weight::ONE.0 + 1 } else { needed.0.div_ceil(Weight::ONE.0) };
-        let [had, all, needed] = [had.seats, whole.seats, u32::try_from(votes).unwrap_or(u32::MAX)].map(|n| heads(tally, n));
+        let [had, all, needed] = [had.seats, whole.seats, u32::try_from(votes).unwrap_or(u32::MAX)].map(|n| head_count(tally, n));
         match among {
             None => format!("{had} of {all}{which}, {needed} needed"),
             Some(_) => {
@@ -73,7 +73,7 @@ impl WeightWords {
 
     /// Whether any have been told.
     pub fn are_said(&self) -> bool {
-        self.said
+        self.unit_stated
     }
 }
 

@@ -128,7 +128,7 @@ fn describe_coalition(scenario: &Scenario, control: &Control, parties: &[PartyId
             2 if is_all => parts.push(format!("both {whom}")),
             _ if is_any && is_all => parts.push(format!("all {n} {whom}")),
             some if is_any => parts.push(format!("{} of the {n} {whom}", in_words(some))),
-            ..=MAX_NAMED_MEMBERS if is_all || !own.iter().any(|party| is_numbered(scenario, *party)) => parts.extend(named),
+            ..=MAX_NAMED_MEMBERS if is_all || !own.iter().any(|party| is_unnamed_member(scenario, *party)) => parts.extend(named),
             some if !singly && control.game.are_alike(&rest) => parts.push(format!("{} more of the {n} {whom}", in_words(some))),
             1 if are_largest => parts.push(format!("the largest of the {n} {whom}")),
             some if are_largest => parts.push(format!("{any}the {} largest of the {n} {whom}", in_words(some))),
@@ -144,13 +144,13 @@ fn member_name(scenario: &Scenario, party: PartyId) -> String {
     let (own, group) = (Names::of(scenario).party(party), scenario.group_of(party));
     match own == scenario.groups[group].name {
         true => format!("the {}", scenario.people(group)),
-        false if is_numbered(scenario, party) => format!("one of the {}", scenario.people(group)),
+        false if is_unnamed_member(scenario, party) => format!("one of the {}", scenario.people(group)),
         false => own.replace('_', " "),
     }
 }
 
 /// Whether only a number tells it from the others of its group.
-fn is_numbered(scenario: &Scenario, party: PartyId) -> bool {
+fn is_unnamed_member(scenario: &Scenario, party: PartyId) -> bool {
     let group = &scenario.groups[scenario.group_of(party)];
     group.count > 1 && group.members.get(group.place_of(party) as usize).is_none_or(|member| member.name.is_empty())
 }

@@ -49,7 +49,7 @@ fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static st
         }
         Event::Tabled(body, _, n) => vec![("body", json!(names.body(body))), ("with_a_say", json!(n))],
         Event::Voted(_, _, choice) => vec![("choice", json!(choice))],
-        Event::Marked(_, _, mark) => vec![mark_fact(mark)],
+        Event::Marked(_, _, mark) => vec![ballot_mark_field(mark)],
         Event::Objected(_, _, ground) => vec![("ground", json!(ground))],
         Event::Judged(_, _, upheld, judges) => vec![("upheld", json!(upheld)), ("judges", json!(judges))],
         Event::StageEnded(p, stage, ending) => {
@@ -126,7 +126,7 @@ fn tally_fields(closing: &Closing, per_vote: f64) -> Vec<(&'static str, Value)> 
     asked.iter().map(|(key, side)| (*key, json!(side.weight.0 as f64 / per_vote))).collect()
 }
 
-fn mark_fact(mark: Mark) -> (&'static str, Value) {
+fn ballot_mark_field(mark: Mark) -> (&'static str, Value) {
     let key = match mark {
         Mark::PassedOver | Mark::Named => "named",
         Mark::Place(_) => "place",

@@ -53,7 +53,7 @@ pub fn strands(now: Tick, events: &[Event], closings: &[Closing], tallies: &mut 
 
 /// Puts an event with the like ones since a stage last opened or ended.
 fn add_to_group(moments: &mut Vec<Moment>, event: &Event, tally: Tally) {
-    let recent = moments.iter_mut().rev().take_while(|moment| differ_only_in_member(event, event) && !is_turn(&moment.event));
+    let recent = moments.iter_mut().rev().take_while(|moment| differ_only_in_member(event, event) && !is_boundary(&moment.event));
     let like = { recent }.find(|moment| differ_only_in_member(&moment.event, event));
     if let Some(moment) = like {
         moment.parties.extend(party(event));
@@ -64,7 +64,7 @@ fn add_to_group(moments: &mut Vec<Moment>, event: &Event, tally: Tally) {
 }
 
 /// Whether a stage opens or ends.
-fn is_turn(event: &Event) -> bool {
+fn is_boundary(event: &Event) -> bool {
     matches!(event, Event::StageOpened(..) | Event::StageEnded(..))
 }
 

@@ -31,9 +31,9 @@ impl Scene<'_> {
         let who = few(&self.names.parties(&moment.parties), "member");
         // A verb in the present tense has an `s` for one and none for many.
         let (s, are) = if moment.parties.len() == 1 { ("s", "is") } else { ("", "are") };
-        let money = |amount| self.names.money(amount);
+        let money = |amount| self.names.fmt_money(amount);
         match moment.event {
-            Event::KeptBack(source) => self.kept_back(source, moment.times),
+            Event::KeptBack(source) => self.describe_unsubmitted(source, moment.times),
             Event::Submitted(p) => self.describe_submission(p),
             Event::StageOpened(p, stage) => {
                 let stage = self.names.stage(self.world, p, stage);
@@ -54,11 +54,11 @@ impl Scene<'_> {
             Event::Marked(_, _, mark) => format!("{who} {}", words::mark(mark, s)),
             Event::Objected(_, _, ground) => format!("{who} object{s} ({})", words::ground(ground)),
             Event::Judged(_, p, upheld, judges) => {
-                describe_ruling(&who, moment.parties.len(), upheld, (judges, self.why_struck(p, &moment.tally)))
+                describe_ruling(&who, moment.parties.len(), upheld, (judges, self.dismissal_reason(p, &moment.tally)))
             }
             Event::StageEnded(p, stage, how) => {
                 let (scenario, stage) = (self.names.scenario, self.names.stage(self.world, p, stage));
-                stage_outcome::told(scenario, stage, &moment.tally, how, self.now) + &self.decisive_note(p, stage, &moment.tally)
+                stage_outcome::told(scenario, stage, &moment.tally, how, self.now) + &self.pivotal_note(p, stage, &moment.tally)
             }
             Event::Escalated(p, stage) => format!("it is escalated to {}", self.names.stage(self.world, p, stage).name),
             Event::Revised(_) => "it goes back to its proposer, who concedes half".to_owned(),
@@ -111,7 +111,7 @@ impl Scene<'_> {
         format!("stage {} of {}", kind.route[stage.idx()].name, kind.name)
     }
 
-    fn kept_back(&self, source: SourceId, ideas: u32) -> String {
+    fn describe_unsubmitted(&self, source: SourceId, ideas: u32) -> String {
         let name = &self.names.scenario.sources[source.idx()].name;
         format!("{} of {name} {} not submitted", counted(ideas, "idea"), if ideas == 1 { "is" } else { "are" })
     }
@@ -124,15 +124,15 @@ impl Scene<'_> {
             _ => self.names.party(table.proposer()[at]),
         };
         let what = match source.pays {
-            Pays::Work(_) | Pays::AtOnce => format!("asks for {}", self.names.money(table.cost()[at])),
-            Pays::Budgets => format!("asks for budgets of {}", self.names.money(table.cost()[at])),
+            Pays::Work(_) | Pays::AtOnce => format!("asks for {}", self.names.fmt_money(table.cost()[at])),
+            Pays::Budgets => format!("asks for budgets of {}", self.names.fmt_money(table.cost()[at])),
             Pays::Nothing => "makes a proposal".to_owned(),
         };
         let name = self.names.proposal(self.world, p);
         if table.adversary()[at] {
             let hollow = match table.diverted()[at] {
                 Money(0) => "; it only uses up attention".to_owned(),
-                part => format!(", of which {} would be diverted", self.names.money(part)),
+                part => format!(", of which {} would be diverted", self.names.fmt_money(part)),
             };
             return format!("the adversary, through {who}, {what}{hollow} ({name}, {})", self.worth(p));
         }
@@ -158,7 +158,7 @@ impl Scene<'_> {
     }
 
     /// Why an objection is struck that nobody was asked to judge.
-    fn why_struck(&self, p: ProposalId, tally: &Tally) -> &'static str {
+    fn dismissal_reason(&self, p: ProposalId, tally: &Tally) -> &'static str {
         let is_tested = |stage: StageId| !self.names.stage(self.world, p, stage).mechanism.tests().is_empty();
         match tally.stage.is_some_and(is_tested) {
             true => "it fails a test, or its ground does not count",
@@ -167,7 +167,7 @@ impl Scene<'_> {
     }
 
     /// Who turned a stage, where a part of the body did.
-    fn decisive_note(&self, p: ProposalId, stage: &Stage, tally: &Tally) -> String {
+    fn pivotal_note(&self, p: ProposalId, stage: &Stage, tally: &Tally) -> String {
         let mut who = self.names.parties(&tally.decisive);
         if who.len() > 4 {
             who = vec![count(u32::try_from(who.len()).unwrap_or(u32::MAX)) + " members"];

@@ -8,13 +8,13 @@ use folkmoot_base::units::{Money, PartyId, ProposalId};
 /// What a party did in a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Deeds {
-    read: u32,
-    ballots: u32,
-    against: u32,
-    objections: u32,
-    struck: u32,
-    turned: u32,
-    took_along: Money,
+    n_proposals_read: u32,
+    n_ballots: u32,
+    n_votes_against: u32,
+    n_objections: u32,
+    n_struck: u32,
+    n_pivotal_stages: u32,
+    exit_payout: Money,
 }
 
 impl Deeds {
@@ -22,16 +22,16 @@ impl Deeds {
     pub fn take_in(&mut self, party: PartyId, events: &[Event]) {
         for event in events.iter().filter(|event| super::event_grouping::party(event) == Some(party)) {
             match *event {
-                Event::Read(..) => self.read += 1,
+                Event::Read(..) => self.n_proposals_read += 1,
                 Event::Voted(_, _, choice) => {
-                    self.ballots += 1;
-                    self.against += u32::from(matches!(choice, Ballot::No | Ballot::Veto));
+                    self.n_ballots += 1;
+                    self.n_votes_against += u32::from(matches!(choice, Ballot::No | Ballot::Veto));
                 }
-                Event::Chose(_) => self.ballots += 1,
-                Event::Objected(..) => self.objections += 1,
-                Event::Judged(_, _, upheld, _) => self.struck += u32::from(!upheld),
-                Event::Decisive(..) => self.turned += 1,
-                Event::Left(_, _, amount) => self.took_along += amount,
+                Event::Chose(_) => self.n_ballots += 1,
+                Event::Objected(..) => self.n_objections += 1,
+                Event::Judged(_, _, upheld, _) => self.n_struck += u32::from(!upheld),
+                Event::Decisive(..) => self.n_pivotal_stages += 1,
+                Event::Left(_, _, amount) => self.exit_payout += amount,
                 _ => {}
             }
         }
@@ -40,16 +40,16 @@ impl Deeds {
     /// What they come to, in sentences.
     pub fn in_all(&self, scene: &Scene, party: PartyId) -> Vec<String> {
         let parties = scene.world.parties();
-        let Deeds { read, ballots, against, objections, struck, turned, took_along } = *self;
+        let Deeds { n_proposals_read, n_ballots, n_votes_against, n_objections, n_struck, n_pivotal_stages, exit_payout } = *self;
         let name = scene.names.party(party);
-        let struck = if struck > 0 { format!(" ({} dismissed)", words::count(struck)) } else { String::new() };
+        let n_struck = if n_struck > 0 { format!(" ({} dismissed)", words::count(n_struck)) } else { String::new() };
         let mut lines = vec![format!(
-            "{name} read {}, cast {} ({} against), objected {}{struck}, and was decisive in {}.",
-            counted(read, "proposal"),
-            counted(ballots, "ballot"),
-            words::count(against),
-            words::times(objections),
-            counted(turned, "stage"),
+            "{name} read {}, cast {} ({} against), objected {}{n_struck}, and was decisive in {}.",
+            counted(n_proposals_read, "proposal"),
+            counted(n_ballots, "ballot"),
+            words::count(n_votes_against),
+            words::times(n_objections),
+            counted(n_pivotal_stages, "stage"),
         )];
         let brought = scene.world.proposals().proposer().iter().filter(|proposer| **proposer == party).count();
         let brought = counted(u32::try_from(brought).unwrap_or(u32::MAX), "proposal");
@@ -57,7 +57,7 @@ impl Deeds {
         let satisfaction = parties.satisfaction()[party.idx()];
         lines.push(format!("It submitted {brought}; it {there}, with a satisfaction of {satisfaction:.2}."));
         if let Some(row) = scene.world.treasury().funders().iter().find(|row| row.party == party) {
-            let [pledged, paid, back] = [row.pledged, row.paid_in, took_along].map(|amount| scene.names.money(amount));
+            let [pledged, paid, back] = [row.pledged, row.paid_in, exit_payout].map(|amount| scene.names.fmt_money(amount));
             lines.push(format!("Of {pledged} pledged it paid in {paid} and took back {back}."));
         }
         lines
@@ -82,7 +82,7 @@ pub fn lines(scene: &Scene, party: PartyId, events: &[Event]) -> Vec<String> {
     for (choice, verb) in verbs {
         say(verb, on(&|event| matches!(event, Event::Voted(_, _, cast) if *cast == choice)));
     }
-    let money = |amount| scene.names.money(amount);
+    let money = |amount| scene.names.fmt_money(amount);
     for event in own() {
         let about = super::event_grouping::proposal(event).map(|p| scene.names.proposal(scene.world, p)).unwrap_or_default();
         match *event {

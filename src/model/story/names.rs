@@ -43,7 +43,7 @@ impl<'s> Names<'s> {
     }
 
     /// Formats an amount in the scenario's currency.
-    pub(super) fn money(&self, amount: Money) -> String {
+    pub(super) fn fmt_money(&self, amount: Money) -> String {
         format::money(&self.scenario.currency, amount)
     }
 

@@ -24,19 +24,19 @@ pub enum Focus {
 
 /// Listens to a run from its first tick and tells it day by day.
 pub struct Teller<'s> {
-    names: Names<'s>,
+    display_names: Names<'s>,
     focus: Focus,
-    tallies: Tallies,
+    stage_tallies: Tallies,
     /// The proposal that was asked about, once it has been submitted.
     pub chosen: Option<ProposalId>,
-    deeds: Deeds,
+    member_actions: Deeds,
 }
 
 impl<'s> Teller<'s> {
     /// A listener for one run of a scenario.
     pub fn new(scenario: &'s Scenario, focus: Focus) -> Teller<'s> {
-        let names = Names::of(scenario);
-        Teller { names, focus, tallies: Tallies::default(), chosen: None, deeds: Deeds::default() }
+        let display_names = Names::of(scenario);
+        Teller { display_names, focus, stage_tallies: Tallies::default(), chosen: None, member_actions: Deeds::default() }
     }
 
     /// Takes in a tick and tells it: one line per proposal, party or matter that there is something to say about, none on a
@@ -44,19 +44,19 @@ impl<'s> Teller<'s> {
     pub fn hear(&mut self, world: &World, events: &[Event]) -> Vec<String> {
         let now = last_tick(world);
         self.select_proposals(world, events);
-        let strands = strands(now, events, world.closings(), &mut self.tallies);
-        let scene = Scene { names: &self.names, world, now };
+        let strands = strands(now, events, world.closings(), &mut self.stage_tallies);
+        let scene = Scene { names: &self.display_names, world, now };
         match self.focus {
-            Focus::Everything => strands.iter().filter_map(|strand| summarise_strand(&scene, strand)).collect(),
+            Focus::Everything => strands.iter().filter_map(|strand| summarise_event_group(&scene, strand)).collect(),
             Focus::Proposal(_) => {
                 let chosen = strands.iter().find(|strand| strand.about.is_some() && strand.about == self.chosen);
                 Vec::from_iter(chosen.and_then(|strand| narrate(&scene, strand, DetailLevel::Proposal)).map(capitalise_line))
             }
             Focus::Party(party) => {
-                self.deeds.take_in(party, events);
+                self.member_actions.take_in(party, events);
                 let own = |strand: &&Strand| strand.about.is_some_and(|p| world.proposals().proposer()[p.idx()] == party);
                 let doings = super::member_actions::lines(&scene, party, events);
-                let own = strands.iter().filter(own).filter_map(|strand| summarise_strand(&scene, strand));
+                let own = strands.iter().filter(own).filter_map(|strand| summarise_event_group(&scene, strand));
                 doings.into_iter().chain(own).collect()
             }
         }
@@ -74,16 +74,16 @@ impl<'s> Teller<'s> {
             }
         };
         let now = last_tick(world);
-        events.iter().filter(wanted).map(|event| super::event_fields::facts(&self.names, world, now, event)).collect()
+        events.iter().filter(wanted).map(|event| super::event_fields::facts(&self.display_names, world, now, event)).collect()
     }
 
     /// What it comes to at the end, in sentences.
     pub fn in_all(&self, world: &World) -> Vec<String> {
-        let scene = Scene { names: &self.names, world, now: last_tick(world) };
+        let scene = Scene { names: &self.display_names, world, now: last_tick(world) };
         match self.focus {
             Focus::Everything => super::summary::of_run(&scene),
             Focus::Proposal(_) => self.chosen.map_or_else(Vec::new, |proposal| super::summary::of_proposal(&scene, proposal)),
-            Focus::Party(party) => self.deeds.in_all(&scene, party),
+            Focus::Party(party) => self.member_actions.in_all(&scene, party),
         }
     }
 
@@ -91,7 +91,7 @@ impl<'s> Teller<'s> {
         let Focus::Proposal(name) = &self.focus else { return };
         for event in events {
             if let Event::Submitted(proposal) = event
-                && self.names.proposal(world, *proposal) == *name
+                && self.display_names.proposal(world, *proposal) == *name
             {
                 self.chosen = Some(*proposal);
             }
@@ -105,7 +105,7 @@ fn last_tick(world: &World) -> Tick {
 }
 
 /// A strand in brief: what happens inside a stage is summed up by its end.
-fn summarise_strand(scene: &Scene, strand: &Strand) -> Option<String> {
+fn summarise_event_group(scene: &Scene, strand: &Strand) -> Option<String> {
     let text = narrate(scene, strand, DetailLevel::Run)?;
     let named = strand.moments.iter().any(|moment| matches!(moment.event, Event::Submitted(_)));
     match strand.about {
@@ -115,7 +115,7 @@ fn summarise_strand(scene: &Scene, strand: &Strand) -> Option<String> {
 }
 
 fn narrate(scene: &Scene, strand: &Strand, story: DetailLevel) -> Option<String> {
-    let sentences = strand.moments.iter().filter(|moment| story_with(moment) <= story).map(|moment| scene.sentence(moment));
+    let sentences = strand.moments.iter().filter(|moment| min_detail_level(moment) <= story).map(|moment| scene.sentence(moment));
     let sentences: Vec<String> = sentences.collect();
     (!sentences.is_empty()).then(|| sentences.join("; ") + ".")
 }
@@ -137,7 +137,7 @@ enum DetailLevel {
 }
 
 /// The shortest story with a moment in it.
-fn story_with(moment: &Moment) -> DetailLevel {
+fn min_detail_level(moment: &Moment) -> DetailLevel {
     match moment.event {
         Event::Met(_, _, true) => DetailLevel::Everything,
         // What stands without a judge is told by the stage's end, and so is who turned it, and how many took part.

@@ -48,16 +48,16 @@ pub fn members(scenario: &Scenario, body: BodyId) -> String {
     let body = &scenario.bodies[body.idx()];
     let n = body.members(&scenario.groups);
     let name = scenario.called(&body.name);
-    let all = so_many(&name, n);
+    let all = sized_body(&name, n);
     match (body.drawn, &body.elected) {
         (Some(drawn), _) => format!("{} drawn from {all}", count(drawn.min(n))),
-        (None, Some(elected)) => so_many(&format!("elected {name}"), elected.seats.min(n)),
+        (None, Some(elected)) => sized_body(&format!("elected {name}"), elected.seats.min(n)),
         (None, None) => all,
     }
 }
 
 /// `the treasurer`, `the six stakeholders`, `the core team of four`.
-pub(super) fn so_many(name: &str, n: u32) -> String {
+pub(super) fn sized_body(name: &str, n: u32) -> String {
     match n {
         1 => format!("the {name}"),
         n if is_plural(name) => format!("the {} {name}", count(n)),
@@ -66,7 +66,7 @@ pub(super) fn so_many(name: &str, n: u32) -> String {
 }
 
 /// `1 vote`, `1 200.5 tokens`.
-pub(super) fn units(amount: f64, unit: &str) -> String {
+pub(super) fn amount_with_unit(amount: f64, unit: &str) -> String {
     let number = format::trimmed(amount, 6);
     format!("{number} {unit}{}", if number == "1" { "" } else { "s" })
 }
@@ -97,10 +97,10 @@ fn describe_rule(scenario: &Scenario, route: &[Stage], stage: &Stage, who: &str)
         (true, true) => " on everything",
         (true, false) => " on what costs most",
     };
-    let (told, blocked) = article(scenario, stage, who, on);
+    let (told, blocked) = rule_and_blocking_text(scenario, stage, who, on);
     let blocked = blocked.map_or_else(String::new, |enough| next_step_text(scenario, route, (stage, stage.on_block), &enough));
     let (endings, restrictions) = (describe_other_endings(scenario, route, stage), describe_restrictions(scenario, stage));
-    format!("{told}{}{blocked}{endings}{restrictions}", heavier(scenario, stage))
+    format!("{told}{}{blocked}{endings}{restrictions}", unequal_weight_note(scenario, stage))
 }
 
 /// Who stays out, and how many requests there may be at a time.
@@ -127,13 +127,13 @@ fn describe_other_endings(scenario: &Scenario, route: &[Stage], stage: &Stage) -
 }
 
 /// What the stage asks of whom, and what it takes to block.
-pub(super) fn article(scenario: &Scenario, stage: &Stage, who: &str, on: &str) -> (String, Option<String>) {
+pub(super) fn rule_and_blocking_text(scenario: &Scenario, stage: &Stage, who: &str, on: &str) -> (String, Option<String>) {
     let body = if let Decider::Body(body) = stage.decider { Some(body) } else { None };
     let meets = body.and_then(|body| scenario.bodies[body.idx()].meets.as_ref()).filter(|_| stage.at_meeting);
     let meeting = meets.map_or_else(String::new, |meets| format!(" at {}", describe_meeting(scenario, meets, stage.decider)));
     let article = Article {
         what: "it",
-        votes: &|weight| units(weight.0 as f64 / scenario.per_vote(stage), "vote"),
+        votes: &|weight| amount_with_unit(weight.0 as f64 / scenario.per_vote(stage), "vote"),
         who,
         meeting: &meeting,
         on,
@@ -147,7 +147,7 @@ pub(super) fn article(scenario: &Scenario, stage: &Stage, who: &str, on: &str) -
 }
 
 /// Says so where some have more votes than others.
-pub(super) fn heavier(scenario: &Scenario, stage: &Stage) -> String {
+pub(super) fn unequal_weight_note(scenario: &Scenario, stage: &Stage) -> String {
     if stage.mechanism.asks() == Asks::Nothing || !stage.mechanism.counts_weight() {
         return String::new();
     }
@@ -189,7 +189,7 @@ fn describe_meeting(scenario: &Scenario, meets: &Meetings, decider: Decider) -> 
 /// What follows a stage in this case: `if two do`.
 fn next_step_text(scenario: &Scenario, route: &[Stage], (stage, next): (&Stage, Next), case: &str) -> String {
     match next {
-        Next::Escalate(to) if is_for_more(stage, &route[to.idx()]) => format!("; {case}, it is decided like larger requests"),
+        Next::Escalate(to) if is_higher_cost(stage, &route[to.idx()]) => format!("; {case}, it is decided like larger requests"),
         Next::Escalate(to) => format!("; {case}, {}", describe_escalation(scenario, route, stage, &route[to.idx()], route.len())),
         Next::Revise { .. } => format!("; {case}, it goes back to be changed"),
         Next::Reject => format!("; {case}, it is stopped"),
@@ -198,7 +198,7 @@ fn next_step_text(scenario: &Scenario, route: &[Stage], (stage, next): (&Stage, 
 }
 
 /// Whether another stage is told of anyway, for what costs more.
-fn is_for_more(stage: &Stage, other: &Stage) -> bool {
+fn is_higher_cost(stage: &Stage, other: &Stage) -> bool {
     let limits = stage.guard.cost_at_most.zip(other.guard.cost_above);
     !other.guard.only_escalated && limits.is_some_and(|(most, above)| above >= most)
 }
@@ -221,7 +221,7 @@ fn describe_escalation(scenario: &Scenario, route: &[Stage], from: &Stage, to: &
             let then = describe_escalation(scenario, route, to, &route[next.idx()], most - 1);
             format!("{voters} talk it over again, and if that fails, {then}")
         }
-        _ => article(scenario, to, &voters, "").0,
+        _ => rule_and_blocking_text(scenario, to, &voters, "").0,
     }
 }
 

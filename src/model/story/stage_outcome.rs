@@ -1,7 +1,7 @@
 //! Sentences that announce a stage and explain its outcome.
 
 use super::ballot_weight::WeightWords;
-use super::stage_tally::{Tally, heads};
+use super::stage_tally::{Tally, head_count};
 use super::words::{after, count, counted, people};
 use crate::scenario::Scenario;
 use folkmoot_base::rules::choice::Says;
@@ -21,7 +21,7 @@ pub fn announced(stage: &Stage, body: Option<&str>, now: Tick, clock: Clock) -> 
 
 /// What was done in a stage, in the past tense.
 pub fn done(scenario: &Scenario, stage: &Stage, tally: &Tally) -> String {
-    let n = |n: u32| heads(tally, n);
+    let n = |n: u32| head_count(tally, n);
     let all = count(tally.electorate.seats);
     let of = |part: u32| format!("{} of {all}", n(part));
     let mut weights = WeightWords::of(scenario, stage, tally);

@@ -87,6 +87,6 @@ impl Tallies {
 const MAX_SEATS_IN_WORDS: u32 = 12;
 
 /// Formats a number of members, in words if the body is small.
-pub(super) fn heads(tally: &Tally, n: u32) -> String {
+pub(super) fn head_count(tally: &Tally, n: u32) -> String {
     if tally.electorate.seats > MAX_SEATS_IN_WORDS { format::count(n) } else { people(n) }
 }

@@ -53,7 +53,7 @@ pub fn of_run(scene: &Scene) -> Vec<String> {
 fn money_summary(names: &Names, world: &World) -> Option<String> {
     let pool = world.treasury();
     let all = [pool.paid_in(), pool.free() + pool.budgeted(), pool.committed(), pool.spent(), pool.diverted(), pool.returned()];
-    let [paid_in, free, committed, spent, diverted, returned] = all.map(|amount| names.money(amount));
+    let [paid_in, free, committed, spent, diverted, returned] = all.map(|amount| names.fmt_money(amount));
     pool.is_limited().then(|| {
         format!(
             "Money: {paid_in} paid in; {spent} spent, {committed} committed to work, {diverted} diverted, {returned} refunded, \
@@ -79,11 +79,11 @@ pub fn of_proposal(scene: &Scene, p: ProposalId) -> Vec<String> {
         (Tick::NEVER, _) => String::new(),
         (done, _) => format!(", delivered {}", elapsed(done)),
     };
-    vec![format!("{name}: {end}{done}; {}.", assess_decision(scene, p)), about(names, world, p)]
+    vec![format!("{name}: {end}{done}; {}.", describe_correctness(scene, p)), about(names, world, p)]
 }
 
 /// Whether that was right.
-fn assess_decision(scene: &Scene, p: ProposalId) -> String {
+fn describe_correctness(scene: &Scene, p: ProposalId) -> String {
     let (table, at) = (scene.world.proposals(), p.idx());
     let harmful = table.worth()[at] < 0.0;
     let verdict = match table.outcome()[at] {
@@ -107,7 +107,7 @@ pub fn about(names: &Names, world: &World, p: ProposalId) -> String {
     format!(
         "A decision of kind {kind}, proposed by {}; cost {}, risk {:.2}{revised}.",
         names.party(table.proposer()[at]),
-        names.money(table.cost()[at]),
+        names.fmt_money(table.cost()[at]),
         table.risk()[at],
     )
 }

@@ -10,7 +10,7 @@ pub use folkmoot_base::text::{count, counted, number};
 use folkmoot_base::units::{Clock, Money, Tick, Ticks, Weight};
 
 /// Names that a sentence lists before it counts.
-const LISTED: usize = 4;
+const MAX_LISTED_NAMES: usize = 4;
 
 /// What a ballot says of a proposal, with the `s` that the verb has for one.
 pub fn mark(mark: Mark, s: &str) -> String {
@@ -96,7 +96,7 @@ pub fn joined(names: &[String], word: &str) -> String {
 
 /// The names of a few, the number of many.
 pub fn few(names: &[String], what: &str) -> String {
-    if names.len() <= LISTED { list(names) } else { counted(u32::try_from(names.len()).unwrap_or(u32::MAX), what) }
+    if names.len() <= MAX_LISTED_NAMES { list(names) } else { counted(u32::try_from(names.len()).unwrap_or(u32::MAX), what) }
 }
 
 /// Grounds of an objection.

@@ -2,9 +2,9 @@
 
 use super::World;
 use crate::event::{Ballot, Event};
-use crate::world::attention::readers::{Act, Marks};
+use crate::world::attention::readers::{Flags, StageAction};
 use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
-use crate::world::money::stakes::On;
+use crate::world::money::stakes::StakeTarget;
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::choice::Mark;
 use folkmoot_base::rules::optimistic::Ground;
@@ -33,22 +33,22 @@ pub enum Intent {
 
 impl World<'_> {
     /// Carries out what agents want, in the order given. No tally depends on that order.
-    pub(crate) fn apply(&mut self, intents: &[Intent]) {
+    pub(crate) fn apply_intents(&mut self, intents: &[Intent]) {
         let n_before = self.objections.n_objections();
         for intent in intents {
             match *intent {
                 Intent::Vote(party, slot, choice, ground) if self.may_act(party, slot) => {
-                    let is_first = self.states[slot.idx()].readers.act[party.idx()] == Act::None;
+                    let is_first = self.states[slot.idx()].readers.act[party.idx()] == StageAction::None;
                     let accuses = is_first && ground == Some(Ground::SelfDealing);
                     self.states[slot.idx()].stage_state.accusers += u32::from(accuses);
                     self.cast_vote(party, slot, choice);
                 }
-                Intent::Mark(party, slot, mark) => self.mark(party, slot, mark),
+                Intent::Mark(party, slot, mark) => self.record_ballot_mark(party, slot, mark),
                 Intent::Object(party, slot, ground) if self.may_act(party, slot) => self.raise_objection(party, slot, ground),
-                Intent::Dread(party, slot, bad) => self.dread(party, slot, bad),
-                Intent::Tell(party, slot) => self.spread(party, slot),
-                Intent::Rule(hearing, upheld, struck) => self.rule(hearing, upheld, struck),
-                Intent::Notice(party) => self.change_notice(party),
+                Intent::Dread(party, slot, bad) => self.anticipate_loss(party, slot, bad),
+                Intent::Tell(party, slot) => self.spread_theft_warning(party, slot),
+                Intent::Rule(hearing, upheld, struck) => self.rule_on_objection(hearing, upheld, struck),
+                Intent::Notice(party) => self.toggle_exit_notice(party),
                 Intent::Protest(party) => self.parties.protests[party.idx()] ^= true,
                 Intent::Vote(..) | Intent::Object(..) => {}
             }
@@ -57,24 +57,24 @@ impl World<'_> {
     }
 
     /// Whoever has read a proposal and done nothing lets it pass in silence.
-    pub(in crate::world) fn let_pass(&mut self) {
-        let World { fresh, states, .. } = self;
-        fresh.iter().for_each(|(party, slot)| states[slot.idx()].readers.marks[party.idx()].clear(Marks::MAY_ACT));
+    pub(in crate::world) fn record_silent_consent(&mut self) {
+        let World { finished_reads, states, .. } = self;
+        finished_reads.iter().for_each(|(party, slot)| states[slot.idx()].readers.marks[party.idx()].clear(Flags::MAY_ACT));
     }
 
     /// A party acts once in a stage, even if it is asked twice in a day: as a judge of another's objection and at the table.
     fn may_act(&self, party: PartyId, slot: Slot) -> bool {
-        self.states[slot.idx()].readers.has(party, Marks::MAY_ACT)
+        self.states[slot.idx()].readers.has(party, Flags::MAY_ACT)
     }
 
-    fn has_acted(&mut self, party: PartyId, slot: Slot) {
+    fn mark_as_acted(&mut self, party: PartyId, slot: Slot) {
         let state = &mut self.states[slot.idx()];
-        let may = state.readers.marks[party.idx()].take(Marks::MAY_ACT);
+        let may = state.readers.marks[party.idx()].take(Flags::MAY_ACT);
         debug_assert!(may, "a party acts once in a stage");
     }
 
     fn cast_vote(&mut self, party: PartyId, slot: Slot, choice: Ballot) {
-        self.has_acted(party, slot);
+        self.mark_as_acted(party, slot);
         let state = &mut self.states[slot.idx()];
         if self.now >= state.stage_state.only_no_from && !matches!(choice, Ballot::No | Ballot::Veto) {
             return;
@@ -83,19 +83,19 @@ impl World<'_> {
         let ProposalState { readers, stage_state, .. } = state;
         let (p, weight, count) = (party.idx(), stage_state.weight[party.idx()], &mut stage_state.count);
         match readers.act[p] {
-            Act::Yes => count.yes.take(weight),
-            Act::No => count.no.take(weight),
-            Act::Abstain => count.abstain.take(weight),
-            Act::Veto => [&mut count.no, &mut stage_state.objections].into_iter().for_each(|side| side.take(weight)),
-            Act::None | Act::Judged | Act::Stands => {}
+            StageAction::Yes => count.yes.take(weight),
+            StageAction::No => count.no.take(weight),
+            StageAction::Abstain => count.abstain.take(weight),
+            StageAction::Veto => [&mut count.no, &mut stage_state.objections].into_iter().for_each(|side| side.take(weight)),
+            StageAction::None | StageAction::Judged | StageAction::Stands => {}
         }
         let (side, act) = match choice {
-            Ballot::Yes => (&mut count.yes, Act::Yes),
-            Ballot::No => (&mut count.no, Act::No),
-            Ballot::Abstain => (&mut count.abstain, Act::Abstain),
+            Ballot::Yes => (&mut count.yes, StageAction::Yes),
+            Ballot::No => (&mut count.no, StageAction::No),
+            Ballot::Abstain => (&mut count.abstain, StageAction::Abstain),
             Ballot::Veto => {
                 stage_state.objections.add(weight);
-                (&mut count.no, Act::Veto)
+                (&mut count.no, StageAction::Veto)
             }
         };
         side.add(weight);
@@ -103,11 +103,11 @@ impl World<'_> {
             self.events.push(Event::Voted(party, state.proposal, choice));
         }
         if choice == Ballot::Yes {
-            readers.marks[p].set(Marks::APPROVED);
+            readers.marks[p].set(Flags::APPROVED);
             if stage_state.for_hat {
                 // No longer of what is in force.
                 let (proposal, stage) = (state.proposal, stage_state.stage);
-                let row = self.row_of_kind(proposal, stage);
+                let row = self.kind_stage_row(proposal, stage);
                 self.incumbents.withdraw(party, row);
             }
         }
@@ -116,12 +116,12 @@ impl World<'_> {
     fn raise_objection(&mut self, party: PartyId, slot: Slot, ground: Ground) {
         let stage = self.stage(slot);
         let bond = stage.mechanism.bond();
-        if bond.0 > 0 && !self.stake(slot, party, bond, On::Objection) {
-            self.has_acted(party, slot);
+        if bond.0 > 0 && !self.try_place_stake(slot, party, bond, StakeTarget::Objection) {
+            self.mark_as_acted(party, slot);
             return;
         }
         let state = &mut self.states[slot.idx()];
-        state.readers.marks[party.idx()].set(Marks::OBJECTED);
+        state.readers.marks[party.idx()].set(Flags::OBJECTED);
         state.stage_state.accusers += u32::from(ground == Ground::SelfDealing);
         state.stage_state.touched = true;
         let proposal = state.proposal;
@@ -134,8 +134,8 @@ impl World<'_> {
         if verdict == Some(false) && stage.mechanism.asks() == Asks::Consent {
             self.cast_vote(party, slot, Ballot::Yes);
         } else {
-            self.has_acted(party, slot);
+            self.mark_as_acted(party, slot);
         }
-        self.raise_alarm(slot);
+        self.raise_salience(slot);
     }
 }

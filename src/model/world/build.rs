@@ -4,7 +4,7 @@
 
 use super::{Ideals, Judging, Parties, World};
 use crate::reuse::{emptied, with_defaults};
-use crate::scenario::expected_merit::{evidence_weights, mean_of_submitted};
+use crate::scenario::expected_merit::{evidence_weights, mean_submitted_merit};
 use crate::scenario::{BodyKind, Distribution, Group, Scenario};
 use crate::world::attention::reading_queue::ReadingQueue;
 use crate::world::decisions::funding_rounds::Rounds;
@@ -17,7 +17,7 @@ use folkmoot_base::units::{GroupId, Money, PartyId, Point, Weight, distance_squa
 use std::mem::take;
 
 /// The replicate whose people everybody gets where people are fixed: one that no run has.
-const FIXED_PEOPLE: u64 = u64::MAX;
+const FIXED_REPLICATE: u64 = u64::MAX;
 
 impl<'s> World<'s> {
     /// A world with nobody in it, until [`World::restart`] settles it.
@@ -25,12 +25,14 @@ impl<'s> World<'s> {
         with_defaults!(World {
             scenario,
             replicate,
-            dice: Dice::new(scenario.seed, replicate),
+            rng: Dice::new(scenario.seed, replicate),
             position: Position::new(scenario),
             protest_state: ProtestState::new(scenario.organisation.protest);
-            now, pairs, parties, proposals, states, fresh, events, ideals, seats, elected_seats, delegates, panel, reading_queue, agendas,
-            arrivals, open_proposals, queues, objections, shortlist, rounds, incumbents, participation, pivotal, treasury, stakes, teams, walks,
-            funder_influence, sentiment, concerns, exits, watch, plot, admission_queue, locks
+            now, n_party_proposal_days, parties, proposals, states, finished_reads, events, ideal_points, seats, elected_seats,
+            delegates, drawn_panel, reading_queue, agendas,
+            arrivals, open_proposals, stage_queues, objections, review_shortlist, rounds, incumbents, participation,
+            pivot_buffers, treasury, stakes, teams, random_walks,
+            funder_influence, sentiment, concerns, exits, capture_monitor, adversary, admission_queue, deadlocks
         })
     }
 
@@ -40,21 +42,23 @@ impl<'s> World<'s> {
         *self = World {
             rounds: take(&mut self.rounds).map(Rounds::restarted).or_else(|| Rounds::of(self.scenario)),
             ..emptied!(self as World:
-                parties, proposals, fresh, events, arrivals, objections, funder_influence, concerns, exits, watch, plot, admission_queue, locks;
-                states, ideals, seats, elected_seats, delegates, panel, reading_queue, agendas, open_proposals, queues, shortlist, incumbents, participation,
-                pivotal, treasury, stakes, teams, walks, sentiment;
+                parties, proposals, finished_reads, events, arrivals, objections, funder_influence, concerns, exits,
+                capture_monitor, adversary, admission_queue, deadlocks;
+                states, ideal_points, seats, elected_seats, delegates, drawn_panel, reading_queue, agendas, open_proposals,
+                stage_queues, review_shortlist, incumbents, participation,
+                pivot_buffers, treasury, stakes, teams, random_walks, sentiment;
                 ..World::empty(self.scenario, replicate))
         };
-        self.settle();
+        self.init_run_state();
     }
 
     /// People, seats, cells and money, and the first ideas. What was taken over whole starts over itself.
-    fn settle(&mut self) {
+    fn init_run_state(&mut self) {
         let scenario = self.scenario;
-        self.populate();
-        self.begin_plot();
-        self.make_room();
-        let submitted = mean_of_submitted(scenario);
+        self.create_members();
+        self.init_adversary();
+        self.reserve_capacity();
+        let submitted = mean_submitted_merit(scenario);
         self.sentiment.restart(scenario.groups.iter().map(|group| group.trust.unwrap_or(submitted)));
         // Whoever joins expects something of it: a party that starts from nothing would leave before anything was done.
         let (parties, trust) = (&mut self.parties, self.sentiment.trust());
@@ -63,25 +67,25 @@ impl<'s> World<'s> {
         for (team, cell) in self.teams.iter_mut().zip(&scenario.cells) {
             team.restart(scenario.space.purpose, cell, scenario.clock.days_per_tick());
         }
-        self.walks.restart(scenario, &self.dice);
-        self.open_treasury();
+        self.random_walks.restart(scenario, &self.rng);
+        self.init_treasury();
         self.agendas.restart(scenario.bodies.len());
         self.participation.restart(self.seats.n_rows());
-        self.queues.restart(self.seats.n_rows());
+        self.stage_queues.restart(self.seats.n_rows());
         self.incumbents.restart(self.seats.n_rows());
         self.stakes.restart(&self.parties.purse);
-        self.restart_arrivals();
+        self.restart_idea_streams();
     }
 
     /// Room for more proposals than will come in all but one run of a million, so that a run need not grow its tables.
-    fn make_room(&mut self) {
+    fn reserve_capacity(&mut self) {
         let scenario = self.scenario;
         let days = scenario.clock.days(scenario.horizon);
         let expected: f64 = scenario.sources.iter().map(|source| source.per_day * days).sum();
         self.proposals.make_room((expected + 6.0 * math::sqrt(expected) + 16.0) as usize);
     }
 
-    fn open_treasury(&mut self) {
+    fn init_treasury(&mut self) {
         let scenario = self.scenario;
         self.treasury.restart(scenario.organisation.exit.charged, scenario.cells.len());
         for (p, pledge) in self.parties.pledge.iter().enumerate().filter(|(_, pledge)| pledge.0 > 0) {
@@ -90,49 +94,49 @@ impl<'s> World<'s> {
         }
     }
 
-    fn populate(&mut self) {
+    fn create_members(&mut self) {
         let scenario = self.scenario;
-        let dice = if scenario.people_fixed { Dice::new(scenario.seed, FIXED_PEOPLE) } else { self.dice.clone() };
-        let World { parties, ideals, reading_queue, seats, elected_seats, delegates, .. } = self;
-        ideals.restart(scenario.space.axes as usize);
+        let dice = if scenario.people_fixed { Dice::new(scenario.seed, FIXED_REPLICATE) } else { self.rng.clone() };
+        let World { parties, ideal_points, reading_queue, seats, elected_seats, delegates, .. } = self;
+        ideal_points.restart(scenario.space.axes as usize);
         reading_queue.clear();
         parties.make_room(scenario.groups.iter().map(|group| group.count as usize).sum());
-        let mut room = Room { money: ROOM, weight: ROOM };
+        let mut room = Headroom { money_left: MAX_TOTAL, weight_left: MAX_TOTAL };
         for (idx, group) in scenario.groups.iter().enumerate() {
-            let id = GroupId::at(idx);
-            Settlers { scenario, dice: &dice, id, group }.arrive(parties, ideals, reading_queue, &mut room);
+            let group_id = GroupId::at(idx);
+            GroupSampler { scenario, rngs: &dice, group_id, group }.add(parties, ideal_points, reading_queue, &mut room);
         }
         seats.restart(scenario);
-        seats.lay_out(scenario, parties);
+        seats.rebuild_stage_rows(scenario, parties);
         elected_seats.restart(scenario, |body| seats.n_seats(body));
         delegates.restart(scenario, &dice);
     }
 }
 
 /// A group whose members are drawn.
-struct Settlers<'s> {
+struct GroupSampler<'s> {
     scenario: &'s Scenario,
-    dice: &'s Dice,
-    id: GroupId,
+    rngs: &'s Dice,
+    group_id: GroupId,
     group: &'s Group,
 }
 
-impl Settlers<'_> {
-    fn arrive(&self, parties: &mut Parties, ideals: &mut Ideals, reading_queue: &mut ReadingQueue, room: &mut Room) {
-        let Settlers { scenario, group, id, .. } = self;
+impl GroupSampler<'_> {
+    fn add(&self, parties: &mut Parties, ideals: &mut Ideals, reading_queue: &mut ReadingQueue, room: &mut Headroom) {
+        let GroupSampler { scenario, group, group_id, .. } = self;
         let days = scenario.clock.days_per_tick();
-        let mut attention = self.draws(Purpose::Attention, &group.attention);
-        let mut context = self.draws(Purpose::Context, &group.context);
-        let mut theta = self.draws(Purpose::Theta, &group.theta);
-        let mut exit_threshold = self.draws(Purpose::ExitThreshold, &group.exit_threshold);
-        let mut pledge = self.draws(Purpose::Pledge, &group.pledge);
-        let mut tokens = self.draws(Purpose::Tokens, &group.tokens);
+        let mut attention = self.member_sampler(Purpose::Attention, &group.attention);
+        let mut context = self.member_sampler(Purpose::Context, &group.context);
+        let mut theta = self.member_sampler(Purpose::Theta, &group.theta);
+        let mut exit_threshold = self.member_sampler(Purpose::ExitThreshold, &group.exit_threshold);
+        let mut pledge = self.member_sampler(Purpose::Pledge, &group.pledge);
+        let mut tokens = self.member_sampler(Purpose::Tokens, &group.tokens);
         let mut ideal: [Option<Stream>; 4] = std::array::from_fn(|axis| {
             let drawn = axis < scenario.space.axes as usize && group.ideal_spread > 0.0;
-            drawn.then(|| self.dice.stream(axes::IDEAL[axis], Key::NONE, group.key, 0))
+            drawn.then(|| self.rngs.stream(axes::IDEAL[axis], Key::NONE, group.key, 0))
         });
         let nobody = crate::scenario::Member::default();
-        let sits = |body: &crate::scenario::Body| body.kind == BodyKind::TopLevelCell && body.groups.contains(id);
+        let sits = |body: &crate::scenario::Body| body.kind == BodyKind::TopLevelCell && body.groups.contains(group_id);
         let leads = scenario.bodies.iter().any(sits);
         let has_purses = scenario.groups.iter().any(|group| group.purse > Money(0));
         for place in 0..group.count {
@@ -144,7 +148,7 @@ impl Settlers<'_> {
                 let noise = ideal[axis].as_mut().map_or(0.0, |stream| group.ideal_spread * stream.normal());
                 scenario.space.purpose[axis] + group.ideal[axis] + noise
             });
-            parties.group.push(*id);
+            parties.group.push(*group_id);
             parties.off_course.push(distance_squared(&scenario.space.course, &point));
             ideals.push(&point);
             parties.judging.push(Judging { grasp, blur, unease, theta });
@@ -155,34 +159,34 @@ impl Settlers<'_> {
             parties.bought.push(false);
             parties.leads.push(leads);
             let pledge = row.pledge.unwrap_or_else(&mut pledge);
-            parties.pledge.push(Money(taken(&mut room.money, (pledge.max(0.0) * Money::MAJOR as f64) as u64)));
+            parties.pledge.push(Money(take_up_to(&mut room.money_left, (pledge.max(0.0) * Money::MAJOR as f64) as u64)));
             let tokens = row.tokens.map_or_else(|| (tokens().max(0.0) * scenario.per_token) as u64, |tokens| tokens.0);
-            parties.tokens.push(Weight(taken(&mut room.weight, tokens)));
+            parties.tokens.push(Weight(take_up_to(&mut room.weight_left, tokens)));
             parties.on_notice.push(false);
             parties.protests.push(false);
             parties.purse.extend(has_purses.then_some(group.purse));
             parties.reputation.extend(scenario.organisation.reputation.map(|rule| rule.start));
-            reading_queue.add(row.attention.unwrap_or_else(&mut attention).max(0.0) * days, group.alone);
+            reading_queue.add_reader(row.attention.unwrap_or_else(&mut attention).max(0.0) * days, group.alone);
         }
     }
 
     /// One number per member; a fixed number costs no draw.
-    fn draws(&self, purpose: Purpose, law: &Distribution) -> impl FnMut() -> f64 {
-        let mut stream = self.dice.stream(purpose, Key::NONE, self.group.key, 0);
+    fn member_sampler(&self, purpose: Purpose, law: &Distribution) -> impl FnMut() -> f64 {
+        let mut stream = self.rngs.stream(purpose, Key::NONE, self.group.key, 0);
         move || law.drawn(|| stream.uniform())
     }
 }
 
 /// What may still be drawn so that all of it can be summed up. A scenario whose laws go beyond it in more than one run of a million is
 /// refused; in that one run the last to arrive have what is left.
-struct Room {
-    money: u64,
-    weight: u64,
+struct Headroom {
+    money_left: u64,
+    weight_left: u64,
 }
 
-const ROOM: u64 = u64::MAX / 2;
+const MAX_TOTAL: u64 = u64::MAX / 2;
 
-fn taken(room: &mut u64, wanted: u64) -> u64 {
+fn take_up_to(room: &mut u64, wanted: u64) -> u64 {
     let taken = wanted.min(*room);
     *room -= taken;
     taken

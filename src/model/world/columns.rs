@@ -23,7 +23,7 @@ macro_rules! columns {
             }
         }
 
-        impl crate::reuse::Reuse for $table {
+        impl crate::reuse::ReusableBuffer for $table {
             fn empty(&mut self) {
                 $(self.$column.clear();)*
             }

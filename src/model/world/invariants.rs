@@ -1,7 +1,7 @@
 //! Invariants checked after every tick, in release builds too.
 
 use super::World;
-use crate::world::work::cells::{MOTIVATION, Team};
+use crate::world::work::cells::{MOTIVATION_RANGE, Team};
 use folkmoot_base::rules::Side;
 
 /// An invariant that does not hold.
@@ -33,17 +33,17 @@ impl World<'_> {
     /// # Errors
     /// The first invariant that does not hold.
     pub fn check(&self) -> Result<(), Breach> {
-        if !self.treasury.balances() {
+        if !self.treasury.is_money_conserved() {
             return Err(Breach::Treasury);
         }
-        if !self.stakes.balance(&self.parties.purse) {
+        if !self.stakes.is_money_conserved(&self.parties.purse) {
             return Err(Breach::Stakes);
         }
         let positions = [self.course(), self.purpose()].into_iter().chain(self.teams.iter().map(|team| &team.position)).flatten();
         if !positions.chain(self.sentiment.trust()).all(|number| number.is_finite()) {
             return Err(Breach::NotFinite);
         }
-        let motivated = |team: &Team| (MOTIVATION.0..=MOTIVATION.1).contains(&team.motivation);
+        let motivated = |team: &Team| (MOTIVATION_RANGE.0..=MOTIVATION_RANGE.1).contains(&team.motivation);
         if !self.teams.iter().all(motivated) {
             return Err(Breach::Motivation);
         }

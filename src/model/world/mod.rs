@@ -54,24 +54,24 @@ pub struct World<'s> {
     // The run: written in this file only.
     scenario: &'s Scenario,
     replicate: u64,
-    dice: Dice,
+    rng: Dice,
     now: Tick,
-    pairs: u64,
+    n_party_proposal_days: u64,
 
     // The common books.
     parties: Parties,
     proposals: Proposals,
     states: Vec<decisions::proposal_state::ProposalState>,
-    fresh: Vec<(PartyId, Slot)>,
+    finished_reads: Vec<(PartyId, Slot)>,
     events: Vec<Event>,
 
     // Who decides, and with what attention.
-    ideals: members::ideal_points::Ideals,
+    ideal_points: members::ideal_points::Ideals,
     seats: members::seats::Seats,
-    locks: decisions::deadlocks::Locks,
+    deadlocks: decisions::deadlocks::Deadlocks,
     elected_seats: members::elections::ElectedSeats,
     delegates: members::delegated_votes::Delegates,
-    panel: members::drawn_panels::Panel,
+    drawn_panel: members::drawn_panels::Panel,
     reading_queue: attention::reading_queue::ReadingQueue,
     agendas: attention::meetings::Agendas,
 
@@ -79,20 +79,20 @@ pub struct World<'s> {
     arrivals: Vec<decisions::submission::Arrivals>,
     admission_queue: decisions::admission_queue::AdmissionQueue,
     open_proposals: decisions::open_proposals::OpenProposals,
-    queues: decisions::stage_queues::Queues,
+    stage_queues: decisions::stage_queues::StageQueues,
     objections: decisions::objection_rulings::PendingObjections,
-    shortlist: attention::ballot_review::Shortlist,
+    review_shortlist: attention::ballot_review::ClosingProposals,
     rounds: Option<Box<decisions::funding_rounds::Rounds>>,
     incumbents: decisions::continuous_approval::Incumbents,
     participation: decisions::participation::Participation,
-    pivotal: decisions::pivotal::Scratch,
+    pivot_buffers: decisions::pivotal::PivotalityBuffers,
 
     // Money, work, and where they lead.
     treasury: money::treasury::Treasury,
     stakes: money::stakes::Stakes,
     teams: Vec<work::cells::Team>,
     position: work::position::Position,
-    walks: work::drift::RandomWalks,
+    random_walks: work::drift::RandomWalks,
     funder_influence: members::funder_influence::FunderInfluence,
 
     // What people make of it.
@@ -102,8 +102,8 @@ pub struct World<'s> {
     exits: members::exits::Exits,
 
     // The adversary.
-    watch: adversary::capture::CaptureMonitor,
-    plot: adversary::AdversaryState,
+    capture_monitor: adversary::capture::CaptureMonitor,
+    adversary: adversary::AdversaryState,
 }
 
 impl<'s> World<'s> {
@@ -139,7 +139,7 @@ impl<'s> World<'s> {
 
     /// What parties want the course to be.
     pub fn ideals(&self) -> &Ideals {
-        &self.ideals
+        &self.ideal_points
     }
 
     /// Who sits where, with what weight.
@@ -164,7 +164,7 @@ impl<'s> World<'s> {
 
     /// Pairs of a party that is there and an open proposal, summed over the days so far: the work that there was to do.
     pub fn pairs(&self) -> u64 {
-        self.pairs
+        self.n_party_proposal_days
     }
 
     /// Cells by [`folkmoot_base::units::CellId`].
@@ -183,14 +183,14 @@ impl<'s> World<'s> {
     }
 
     /// Who finished reading what today, and may act.
-    pub(crate) fn fresh(&self) -> &[(PartyId, Slot)] {
-        &self.fresh
+    pub(crate) fn finished_reads(&self) -> &[(PartyId, Slot)] {
+        &self.finished_reads
     }
 
     /// The uniform number of a party for a purpose and a subject.
-    fn luck_of(&self, party: PartyId, purpose: Purpose, subject: Key) -> f64 {
+    fn uniform_draw(&self, party: PartyId, purpose: Purpose, subject: Key) -> f64 {
         let group = &self.scenario.groups[self.parties.group[party.idx()].idx()];
-        self.dice.uniform(purpose, subject, group.key, group.place_of(party).into())
+        self.rng.uniform(purpose, subject, group.key, group.place_of(party).into())
     }
 
     /// Starts a tick: forgets the last one's events. The first tick has those of the elections before it.
@@ -198,7 +198,7 @@ impl<'s> World<'s> {
         if self.now.0 > 0 {
             self.events.clear();
         }
-        self.fresh.clear();
+        self.finished_reads.clear();
         self.participation.begin_tick();
         self.concerns.begin_tick();
     }
@@ -206,7 +206,7 @@ impl<'s> World<'s> {
     /// Ends a tick.
     pub(crate) fn end_tick(&mut self) {
         let n_active = self.parties.active.len() - self.exits.n_gone();
-        self.pairs += n_active as u64 * self.open_proposals.open().len() as u64;
+        self.n_party_proposal_days += n_active as u64 * self.open_proposals.open().len() as u64;
         self.now.0 += 1;
     }
 }

@@ -2,11 +2,11 @@
 
 use super::{Hearing, Judging, Parties, World};
 use crate::scenario::Group;
-use crate::world::attention::readers::Marks;
-use crate::world::attention::vigilance::typical_loss;
+use crate::world::attention::readers::Flags;
+use crate::world::attention::vigilance::typical_theft_loss;
 use crate::world::decisions::submission::Idea;
 use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
-use crate::world::members::satisfaction::own_benefit;
+use crate::world::members::satisfaction::private_benefit;
 use folkmoot_base::dice::Purpose;
 use folkmoot_base::math;
 use folkmoot_base::rules::optimistic::Ground;
@@ -41,23 +41,23 @@ pub struct Matter<'w> {
     pub asks: Asks,
     /// Whether the ballot offers "no with veto".
     pub may_veto: bool,
-    state: &'w ProposalState,
+    proposal_state: &'w ProposalState,
     /// The course if it is carried out.
-    ahead: Point,
+    position_if_executed: Point,
     risk: f64,
     merit: f64,
-    loss: f64,
+    theft_loss: f64,
     /// Attention that reading it takes, items. What is worth a word depends on it too: the more there is to lose, the less is needed.
     pub need: f64,
     /// Probability of a theft before anything is read, and what a typical one loses, units of merit.
-    doubt: (f64, f64),
+    theft_prior: (f64, f64),
     /// What all readers get wrong together, and how much of its own error each of them has, standard deviations.
-    error: (f64, f64),
+    reading_errors: (f64, f64),
     /// Where it comes from.
     pub source: SourceId,
     proposer: PartyId,
-    adversary: bool,
-    obstructed: bool,
+    is_from_adversary: bool,
+    is_obstructed: bool,
 }
 
 /// What the members of a group share when they look at a proposal.
@@ -92,42 +92,42 @@ pub struct Sight {
 
 impl<'w> View<'w> {
     /// The view that agents get.
-    pub(crate) fn of(world: &'w World) -> View<'w> {
+    pub(crate) fn new(world: &'w World) -> View<'w> {
         View { world }
     }
 
     /// An open proposal, for those who look at it.
     pub fn matter(&self, slot: Slot) -> Matter<'w> {
         let World { states, proposals, position, .. } = self.world;
-        let state = &states[slot.idx()];
-        let at = state.proposal.idx();
+        let proposal_state = &states[slot.idx()];
+        let at = proposal_state.proposal.idx();
         Matter {
             slot,
             asks: self.world.stage(slot).mechanism.asks(),
-            may_veto: state.stage_state.takes_vetoes,
-            state,
-            ahead: moved(position.course(), &self.world.step_now(at)),
+            may_veto: proposal_state.stage_state.takes_vetoes,
+            proposal_state,
+            position_if_executed: moved(position.course(), &self.world.remaining_step(at)),
             risk: proposals.risk[at],
             merit: proposals.merit[at],
-            loss: proposals.loss[at],
+            theft_loss: proposals.loss[at],
             need: proposals.need[at],
-            doubt: (proposals.doubt[at], typical_loss(self.world.scenario)),
-            error: self.errors(proposals.shared_error[at], proposals.need[at]),
+            theft_prior: (proposals.doubt[at], typical_theft_loss(self.world.scenario)),
+            reading_errors: self.reading_errors(proposals.shared_error[at], proposals.need[at]),
             source: proposals.source[at],
             proposer: proposals.proposer[at],
-            adversary: proposals.adversary[at],
-            obstructed: proposals.obstructed[at],
+            is_from_adversary: proposals.adversary[at],
+            is_obstructed: proposals.obstructed[at],
         }
     }
 
     /// What is chosen from tonight; proposals that are compared with each other lie side by side.
     pub fn slate(&self) -> &'w [Slot] {
-        self.world.shortlist.slots()
+        self.world.review_shortlist.slots()
     }
 
     /// Whether two proposals are on the same ballot.
     pub fn are_compared(&self, one: Slot, other: Slot) -> bool {
-        self.world.compared_by(one) == self.world.compared_by(other)
+        self.world.joint_ballot_key(one) == self.world.joint_ballot_key(other)
     }
 
     /// Everybody with a chair in the body that a proposal lies before: whoever sat there when it came may have a say still.
@@ -140,7 +140,7 @@ impl<'w> View<'w> {
 
     /// Whether a party has a say on a proposal and has read it.
     pub fn has_read(&self, party: PartyId, slot: Slot) -> bool {
-        self.world.states[slot.idx()].readers.marks[party.idx()].only(Marks::READ | Marks::SEATED, Marks::NONE)
+        self.world.states[slot.idx()].readers.marks[party.idx()].only(Flags::READ | Flags::SEATED, Flags::NONE)
     }
 
     /// The group of a party.
@@ -154,7 +154,7 @@ impl<'w> View<'w> {
     pub fn crowd(&self, group: GroupId, source: SourceId) -> Crowd {
         let Group { first, tolerance, stake, rho, .. } = self.world.scenario.groups[group.idx()];
         let World { parties, sentiment, .. } = self.world;
-        let own_benefit = own_benefit(self.world.scenario, group, source);
+        let own_benefit = private_benefit(self.world.scenario, group, source);
         Crowd { tolerance, stake, rho, own_benefit, leads: parties.leads[first.idx()], trust: sentiment.trust()[group.idx()] }
     }
 
@@ -167,9 +167,9 @@ impl<'w> View<'w> {
     /// An open proposal in front of a party of this crowd that has read it.
     #[inline(always)]
     pub fn sight(&self, party: PartyId, matter: &Matter, crowd: &Crowd) -> Sight {
-        let (doubt, loss) = matter.doubt;
+        let (doubt, loss) = matter.theft_prior;
         Sight {
-            course_gain: self.course_gain(party, &matter.ahead, crowd.leads),
+            course_gain: self.position_gain(party, &matter.position_if_executed, crowd.leads),
             risk: matter.risk,
             trust: crowd.trust - doubt * (crowd.trust + loss),
             evidence: self.evidence(party, matter),
@@ -179,30 +179,30 @@ impl<'w> View<'w> {
     /// What reading an open proposal tells a party of its worth.
     #[inline(always)]
     pub fn evidence(&self, party: PartyId, matter: &Matter) -> Evidence {
-        let (shared, own) = matter.error;
-        let error = shared + own * matter.state.readers.number[party.idx()];
-        evidence(&self.world.parties.judging[party.idx()], error, matter.merit, matter.loss)
+        let (shared, own) = matter.reading_errors;
+        let error = shared + own * matter.proposal_state.readers.number[party.idx()];
+        noisy_evidence(&self.world.parties.judging[party.idx()], error, matter.merit, matter.theft_loss)
     }
 
     /// An idea in front of the party that has it. It expects of its own ideas what ideas are worth, not what is submitted.
     pub fn sight_of_idea(&self, idea: &Idea, crowd: &Crowd) -> Sight {
         let (expected, _) = self.world.scenario.sources[idea.source.idx()].merit.moments();
-        let World { parties, dice, .. } = self.world;
+        let World { parties, rng, .. } = self.world;
         let p = idea.proposer.idx();
         let group = &self.world.scenario.groups[parties.group[p].idx()];
-        let (shared, own) = self.errors(idea.shared_error, 1.0);
-        let error = dice.normal(Purpose::Judgement, idea.lineage.0, group.key, group.place_of(idea.proposer).into());
+        let (shared, own) = self.reading_errors(idea.shared_error, 1.0);
+        let error = rng.normal(Purpose::Judgement, idea.lineage.0, group.key, group.place_of(idea.proposer).into());
         Sight {
-            course_gain: self.course_gain(idea.proposer, &moved(self.world.course(), &idea.step), crowd.leads),
+            course_gain: self.position_gain(idea.proposer, &moved(self.world.course(), &idea.step), crowd.leads),
             risk: idea.risk,
             trust: expected,
-            evidence: evidence(&parties.judging[p], shared + own * error, idea.merit, 0.0),
+            evidence: noisy_evidence(&parties.judging[p], shared + own * error, idea.merit, 0.0),
         }
     }
 
     /// What all readers get wrong together, and the share of its own error that each of them keeps: the variance stays the same where
     /// reading takes an item's attention. What draws twice as much is looked at as if it were read twice, which cures no common error.
-    fn errors(&self, shared_error: f64, need: f64) -> (f64, f64) {
+    fn reading_errors(&self, shared_error: f64, need: f64) -> (f64, f64) {
         let share = self.world.scenario.organisation.vigilance.shared_error.value();
         (math::sqrt(share) * shared_error, math::sqrt((1.0 - share) * need))
     }
@@ -211,14 +211,14 @@ impl<'w> View<'w> {
     pub fn let_pass(&self) -> impl Iterator<Item = (Slot, impl Iterator<Item = PartyId>)> {
         self.world.concerns.passed().iter().map(move |(slot, body)| {
             let readers = &self.world.states[slot.idx()].readers;
-            (*slot, self.members(*body).filter(move |party| readers.has(*party, Marks::READ)))
+            (*slot, self.members(*body).filter(move |party| readers.has(*party, Flags::READ)))
         })
     }
 
     /// Whether a party that sees a theft tells others of it.
     pub fn speaks_up(&self, party: PartyId, matter: &Matter) -> bool {
-        let lineage = self.world.proposals.lineage[matter.state.proposal.idx()].0;
-        self.world.luck_of(party, Purpose::Candour, lineage) < self.world.scenario.organisation.vigilance.candour.value()
+        let lineage = self.world.proposals.lineage[matter.proposal_state.proposal.idx()].0;
+        self.world.uniform_draw(party, Purpose::Candour, lineage) < self.world.scenario.organisation.vigilance.candour.value()
     }
 
     /// What is judged at a hearing, of which proposal, and by whom.
@@ -230,14 +230,14 @@ impl<'w> View<'w> {
     /// they know of no other plan.
     #[inline(always)]
     pub fn is_behind(&self, party: PartyId, matter: &Matter) -> bool {
-        let is_paid = || self.world.parties.bought[party.idx()] || self.world.is_bribed(party, matter.state.proposal);
-        if matter.adversary { is_paid() } else { matter.proposer == party }
+        let is_paid = || self.world.parties.bought[party.idx()] || self.world.is_bribed(party, matter.proposal_state.proposal);
+        if matter.is_from_adversary { is_paid() } else { matter.proposer == party }
     }
 
     /// Whether a party is paid to oppose a proposal.
     #[inline(always)]
     pub fn is_against(&self, party: PartyId, matter: &Matter) -> bool {
-        matter.obstructed && self.world.parties.bought[party.idx()]
+        matter.is_obstructed && self.world.parties.bought[party.idx()]
     }
 
     /// A ground that counts against a proposal, for somebody who has none: low value, which judges see most often, if it does.
@@ -255,7 +255,7 @@ impl<'w> View<'w> {
         for first in (0..n).step_by(patience.len()) {
             let some = first..n.min(first + patience.len());
             let patience = &mut patience[..some.len()];
-            world.patience(some.clone(), patience);
+            world.fill_exit_margins(some.clone(), patience);
             for (p, patience) in some.zip(patience) {
                 met(PartyId::at(p), *patience);
             }
@@ -265,7 +265,7 @@ impl<'w> View<'w> {
     /// Whether a party that has given no notice may give it today. Whoever works for the adversary stays where the money is.
     pub fn may_give_notice(&self, party: PartyId) -> bool {
         let world = self.world;
-        let may = |right: &Exit| right.takes_notice(world.now) && !(right.bound_by_yes && world.has_approved(party));
+        let may = |right: &Exit| right.takes_notice(world.now) && !(right.bound_by_yes && world.has_pending_approval(party));
         let Parties { active, on_notice, bought, .. } = &world.parties;
         let is_there = active[party.idx()] && !on_notice[party.idx()] && !bought[party.idx()];
         is_there && may(&world.scenario.organisation.exit)
@@ -274,14 +274,14 @@ impl<'w> View<'w> {
     /// Whether a party has given notice and may take it back.
     #[inline]
     pub fn may_take_notice_back(&self, party: PartyId) -> bool {
-        let may = |right: &Exit| right.notice.retractable && self.world.notice_of(party).is_some_and(|notice| !notice.bound);
+        let may = |right: &Exit| right.notice.retractable && self.world.exit_notice_of(party).is_some_and(|notice| !notice.bound);
         !self.world.exits.notices().is_empty() && may(&self.world.scenario.organisation.exit)
     }
 
     /// Parties that may protest, and whether each does. Whoever is on its way out does not.
     pub fn may_protest(&self) -> impl Iterator<Item = (PartyId, bool)> {
         let members = self.world.scenario.organisation.protest.into_iter().flat_map(move |protest| self.members(protest.body));
-        let free = members.filter(move |party| !self.world.notice_of(*party).is_some_and(|notice| notice.bound));
+        let free = members.filter(move |party| !self.world.exit_notice_of(*party).is_some_and(|notice| notice.bound));
         free.map(move |party| (party, self.world.parties.protests[party.idx()]))
     }
 
@@ -293,7 +293,7 @@ impl<'w> View<'w> {
     /// How far a party is above the level below which it leaves; negative when it is below.
     pub fn patience(&self, party: PartyId) -> f64 {
         let mut patience = [0.0];
-        self.world.patience(party.idx()..party.idx() + 1, &mut patience);
+        self.world.fill_exit_margins(party.idx()..party.idx() + 1, &mut patience);
         patience[0]
     }
 
@@ -323,7 +323,7 @@ impl<'w> View<'w> {
         let world = self.world;
         let elected = world.scenario.bodies[body.idx()].elected.as_ref();
         let stands =
-            move |(seat, party): &(usize, PartyId)| elected.is_some_and(|rule| world.may_stand(rule, body, *seat, *party));
+            move |(seat, party): &(usize, PartyId)| elected.is_some_and(|rule| world.may_be_candidate(rule, body, *seat, *party));
         world.seats.chairs(body).enumerate().filter(stands)
     }
 
@@ -335,7 +335,7 @@ impl<'w> View<'w> {
 
     /// How far apart two parties are in what they want: squared distance of their ideals.
     pub fn distance_between(&self, one: PartyId, other: PartyId) -> f64 {
-        distance_squared(&self.world.ideals.of(one), &self.world.ideals.of(other))
+        distance_squared(&self.world.ideal_points.of(one), &self.world.ideal_points.of(other))
     }
 
     /// How clear a ground must be to a judge, units of merit.
@@ -345,14 +345,14 @@ impl<'w> View<'w> {
 
     /// By how much a course that would be `ahead` is nearer to what a party wants; whoever leads gives way to those who pay.
     #[inline(always)]
-    fn course_gain(&self, party: PartyId, ahead: &Point, leads: bool) -> f64 {
-        let World { ideals, funder_influence, position, .. } = self.world;
+    fn position_gain(&self, party: PartyId, ahead: &Point, leads: bool) -> f64 {
+        let World { ideal_points, funder_influence, position, .. } = self.world;
         let course = position.course();
         if leads {
-            let wish = funder_influence.bend(&ideals.of(party));
+            let wish = funder_influence.bend(&ideal_points.of(party));
             distance_squared(course, &wish) - distance_squared(ahead, &wish)
         } else {
-            ideals.nearer(party, course, ahead)
+            ideal_points.squared_distance_gain(party, course, ahead)
         }
     }
 }
@@ -361,7 +361,7 @@ impl<'w> View<'w> {
 ///
 /// * `error`: how the party misjudges it, standard normal; without a meaning for those who judge without error.
 #[inline(always)]
-fn evidence(judging: &Judging, error: f64, merit: f64, loss: f64) -> Evidence {
+fn noisy_evidence(judging: &Judging, error: f64, merit: f64, loss: f64) -> Evidence {
     let Judging { grasp, blur, unease, .. } = *judging;
     let error = if blur > 0.0 { blur * error } else { 0.0 };
     Evidence { grasp, merit: grasp * merit + 0.5 * error, loss: 0.5 * error - grasp * loss, unease }

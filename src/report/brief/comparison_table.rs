@@ -61,7 +61,7 @@ pub fn comparison_rows(context: &Context) -> Vec<Aspect> {
                 text: mean.map_or_else(|| "none made".to_owned(), shown),
                 bar: on_scale(mean.unwrap_or(0.0)),
                 range: range(set, row).map(|(low, high)| (on_scale(low), on_scale(high))),
-                tick: standing_tick(trials, row, set),
+                tick: ranking_mark(trials, row, set),
             }
         };
         let mut cells: Vec<Cell> = (0..trials.sets()).map(cell).collect();
@@ -75,7 +75,7 @@ pub fn comparison_rows(context: &Context) -> Vec<Aspect> {
 }
 
 /// Compares a rule set with the best one on a criterion.
-fn standing_tick(trials: &Trials, row: Row, set: usize) -> Tick {
+fn ranking_mark(trials: &Trials, row: Row, set: usize) -> Tick {
     let mean = |set: usize| trials.typical(set, row).unwrap_or(f64::INFINITY);
     let best = (0..trials.sets()).reduce(|one, other| if mean(other) < mean(one) { other } else { one }).unwrap_or(set);
     match trials.surely_more(row, [set, best]) {

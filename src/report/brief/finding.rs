@@ -67,7 +67,7 @@ pub fn headline(context: &Context) -> (String, String) {
     });
     let slower = describe_delay(trials, pair, if more_stolen.is_some() || more_harmful.is_some() { "A" } else { "But a" });
     let drawbacks: Vec<String> =
-        [also, more_stolen, more_harmful, slower, describe_third(context)].into_iter().flatten().collect();
+        [also, more_stolen, more_harmful, slower, describe_third_rule_set(context)].into_iter().flatten().collect();
     (title, drawbacks.join(" "))
 }
 
@@ -79,7 +79,7 @@ fn describe_delay(trials: &Trials, pair: [usize; 2], opening: &str) -> Option<St
 }
 
 /// Compares the last of three rule sets with the recommendation, because it may be the one in force today.
-fn describe_third(context: &Context) -> Option<String> {
+fn describe_third_rule_set(context: &Context) -> Option<String> {
     let Context { trials, best, next, .. } = *context;
     let third = (0..trials.sets()).find(|set| ![best, next].contains(set)).filter(|_| trials.sets() == 3)?;
     let means = trials.means(0..trials.n());

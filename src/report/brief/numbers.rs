@@ -4,19 +4,19 @@ use crate::story::words::count;
 use folkmoot_base::format;
 
 /// The largest power of ten that is at most a number of at least 1.
-fn power_of_ten(most: f64) -> f64 {
+fn floor_power_of_ten(most: f64) -> f64 {
     std::iter::successors(Some(1.0), |power| Some(power * 10.0)).take_while(|&power| power <= most).last().unwrap_or(1.0)
 }
 
 /// An amount, rounded to what its 95 % interval supports; `half` is half the width of the interval.
 pub fn round_to_interval(value: f64, half: f64) -> f64 {
-    let step = power_of_ten((2.0 * half).max(1.0));
+    let step = floor_power_of_ten((2.0 * half).max(1.0));
     (value / step).round() * step
 }
 
 /// The same in words: `€70 000`. What is not 0 is never shown as 0.
 pub fn money(sign: &str, value: f64, half: f64) -> String {
-    let (step, rounded) = (power_of_ten((2.0 * half).max(1.0)), round_to_interval(value, half));
+    let (step, rounded) = (floor_power_of_ten((2.0 * half).max(1.0)), round_to_interval(value, half));
     let is_less = value > 0.0 && rounded == 0.0;
     let amount = format::with_currency(sign, &format::fixed(if is_less { step } else { rounded }, 0));
     if is_less { format!("under {amount}") } else { amount }
@@ -24,10 +24,10 @@ pub fn money(sign: &str, value: f64, half: f64) -> String {
 
 /// So many of a hundred: `20`, `under 1`, and 0 only if it never happened.
 pub fn of_hundred(share: f64) -> String {
-    whole_number(100.0 * share)
+    format_whole_number(100.0 * share)
 }
 
-fn whole_number(number: f64) -> String {
+fn format_whole_number(number: f64) -> String {
     if number > 0.0 && number < 0.95 { "under 1".to_owned() } else { format::fixed(number, 0) }
 }
 
@@ -37,7 +37,7 @@ pub fn format_wait(days: f64) -> String {
         return "the same day".to_owned();
     }
     let (number, what) = if days <= 100.0 { (days, "day") } else { (days / DAYS_PER_MONTH, "month") };
-    let number = whole_number(number);
+    let number = format_whole_number(number);
     format!("{number} {what}{}", if number.ends_with(" 1") || number == "1" { "" } else { "s" })
 }
 

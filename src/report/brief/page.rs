@@ -17,7 +17,7 @@ const MIN_EXAMPLE_SHARE: f64 = 0.01;
 const MIN_EXAMPLE_RATIO: f64 = 3.0;
 
 /// The caveat for rule sets that face different attacks.
-const DIFFERENT_ATTACKS: &str = "Not all face the same attack: this compares organisations, not only rules.";
+const DIFFERENT_ATTACKS_NOTE: &str = "Not all face the same attack: this compares organisations, not only rules.";
 
 /// The labels of a brief, and its level of detail.
 #[derive(Clone, Debug, Default)]
@@ -41,7 +41,7 @@ pub fn build_page(context: &Context, options: &PageOptions, quick: bool) -> Hand
     let example = brief.attempt.as_ref().filter(|it| it.often >= MIN_EXAMPLE_SHARE.max(MIN_EXAMPLE_RATIO * it.other_way));
     Handout {
         finding,
-        price: if is_same_attack { drawbacks } else { format!("{drawbacks} {DIFFERENT_ATTACKS}").trim_start().to_owned() },
+        price: if is_same_attack { drawbacks } else { format!("{drawbacks} {DIFFERENT_ATTACKS_NOTE}").trim_start().to_owned() },
         condition: sensitivity::describe_condition(context),
         common,
         sets,
@@ -51,7 +51,7 @@ pub fn build_page(context: &Context, options: &PageOptions, quick: bool) -> Hand
             format::count(brief.trials.n()),
             duration_words(days)
         ),
-        attempt: example.filter(|_| is_same_attack).map(|attempt| describe_attempt(attempt, context)),
+        attempt: example.filter(|_| is_same_attack).map(|attempt| describe_theft_attempt(attempt, context)),
         sure: sensitivity::describe_certainty(context, quick),
         questions: sensitivity::charted_switches(brief).map(|switch| sensitivity::assumption_chart(switch, context)).collect(),
         decide: sensitivity::describe_decision(context),
@@ -66,7 +66,7 @@ pub fn build_page(context: &Context, options: &PageOptions, quick: bool) -> Hand
 }
 
 /// Describes one dishonest proposal and its outcome under each rule set.
-fn describe_attempt(attempt: &Attempt, context: &Context) -> Episode {
+fn describe_theft_attempt(attempt: &Attempt, context: &Context) -> Episode {
     let longest = attempt.ends.iter().map(|end| end.days).fold(1.0, f64::max);
     let amount = |money: crate::units::Money| context.money(money.major(), 0.02 * money.major());
     let timeline = |end: &End| {

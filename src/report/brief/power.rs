@@ -45,7 +45,7 @@ pub fn power_page(context: &Context) -> Option<Power> {
         sets.iter_mut().flatten().for_each(|(_, shares)| shares[3] = None);
     }
     let finding = describe_largest_shift(context, &sets).or_else(|| describe_largest_gap(context, &sets))?;
-    let mut columns = COLUMNS.to_vec();
+    let mut columns = COLUMN_HEADINGS.to_vec();
     // With one vote per seat, the pivotal shares repeat the vote shares.
     let percent = |share: Option<f64>| share.map(|share| (100.0 * share).round());
     if sets.iter().flatten().all(|(_, shares)| percent(shares[1]) == percent(shares[2])) {
@@ -78,12 +78,12 @@ fn append_group_sizes(groups: &mut GroupShares, scenario: &Scenario) {
     }
 }
 
-/// The name of each group under one rule set, and its shares in the order of [`COLUMNS`].
+/// The name of each group under one rule set, and its shares in the order of [`COLUMN_HEADINGS`].
 type GroupShares = Vec<(String, Vec<Option<f64>>)>;
 
 /// Describes the group whose decisive share differs most between the recommendation and the runner-up, if the difference is notable.
 fn describe_largest_shift(context: &Context, sets: &[GroupShares]) -> Option<String> {
-    const MIN_SHIFT: f64 = 0.05;
+    const MIN_NOTABLE_SHIFT: f64 = 0.05;
     let pair = [context.best, context.next];
     let decisive = |groups: &GroupShares, name: &str| {
         let found = groups.iter().find(|(group, _)| group == name);
@@ -92,7 +92,7 @@ fn describe_largest_shift(context: &Context, sets: &[GroupShares]) -> Option<Str
     let names = pair.iter().flat_map(|set| sets[*set].iter().map(|(name, _)| name.as_str()));
     let shifts = names.filter_map(|name| Some((name, decisive(&sets[pair[0]], name)?, decisive(&sets[pair[1]], name)?)));
     let widest = shifts.max_by(|one, other| (one.1 - one.2).abs().total_cmp(&(other.1 - other.2).abs()));
-    let (group, now, then) = widest.filter(|(_, now, then)| (now - then).abs() > MIN_SHIFT)?;
+    let (group, now, then) = widest.filter(|(_, now, then)| (now - then).abs() > MIN_NOTABLE_SHIFT)?;
     let [a, b] = pair.map(|set| context.name(set));
     let ((most, there), (least, here)) = if now > then { ((now, a), (then, b)) } else { ((then, b), (now, a)) };
     let least = if least <= 0.0 { "none".to_owned() } else { of_hundred(least) };
@@ -103,7 +103,7 @@ fn describe_largest_shift(context: &Context, sets: &[GroupShares]) -> Option<Str
 }
 
 /// Describes a share of the final vote.
-fn describe_final_say(share: f64) -> String {
+fn describe_vote_share(share: f64) -> String {
     match of_hundred(share).as_str() {
         "0" => "no final say".to_owned(),
         "100" => "the final say on everything".to_owned(),
@@ -122,7 +122,7 @@ fn describe_largest_gap(context: &Context, sets: &[GroupShares]) -> Option<Strin
     let has = match shares[3] {
         Some(decisive) if decisive <= 0.0 => "; without them, no decision would have gone differently".to_owned(),
         Some(decisive) => format!("; without them, {} of 100 decisions would have gone differently", of_hundred(decisive)),
-        None => format!(" and {} {}", if s.is_empty() { "have" } else { "has" }, describe_final_say(has)),
+        None => format!(" and {} {}", if s.is_empty() { "have" } else { "has" }, describe_vote_share(has)),
     };
     // A gap that all rule sets share is not attributed to the recommendation.
     let is_same = sets.iter().all(|groups| groups.contains(widest));
@@ -131,7 +131,7 @@ fn describe_largest_gap(context: &Context, sets: &[GroupShares]) -> Option<Strin
 }
 
 /// The heading and explanation of each column.
-const COLUMNS: [(&str, &str); 4] = [
+const COLUMN_HEADINGS: [(&str, &str); 4] = [
     ("Money given", ""),
     (
         "Final say",

@@ -38,7 +38,7 @@ pub fn describe_rule_sets(context: &Context, changes: &[String]) -> (String, boo
 
 /// Says who makes the decisions that the page does not cover: once if all rule sets agree, otherwise for each.
 fn describe_other_decisions(context: &Context) -> String {
-    let others: Vec<String> = context.scenarios.iter().map(other_deciders).collect();
+    let others: Vec<String> = context.scenarios.iter().map(list_other_deciders).collect();
     let sentences = |with: &str, other: &str| format!("Decided separately{with}: {other}.");
     if others.iter().all(|other| *other == others[0]) {
         return if others[0].is_empty() { String::new() } else { sentences("", &others[0]) };
@@ -80,7 +80,7 @@ pub fn mean_pledge(scenario: &Scenario, group: usize) -> f64 {
 }
 
 /// Larger numbers of payers are called contributors instead of funders.
-const MAX_FUNDERS: u32 = 12;
+const MAX_CALLED_FUNDERS: u32 = 12;
 
 /// Says who pledges how much. Payers who form a body are called by its name.
 fn describe_funders(scenario: &Scenario) -> String {
@@ -95,7 +95,7 @@ fn describe_funders(scenario: &Scenario) -> String {
         groups == payers && body.drawn.is_none() && body.elected.is_none()
     };
     let body = scenario.bodies.iter().position(consists_of_payers).and_then(|body| u16::try_from(body).ok()).map(BodyId);
-    let anonymous = if n > MAX_FUNDERS { format!("{n} contributors") } else { words::counted(n, "funder") };
+    let anonymous = if n > MAX_CALLED_FUNDERS { format!("{n} contributors") } else { words::counted(n, "funder") };
     let who = body.map_or(anonymous, |body| members(scenario, body));
     let total = payers.iter().map(|&group| mean_pledge(scenario, group)).sum();
     format!("{} {} {}.", capital(&who), if n == 1 { "promises" } else { "promise" }, money(&scenario.currency, total, 0.0))
@@ -116,7 +116,7 @@ pub fn describe_theft(scenario: &Scenario) -> Option<String> {
 const MAX_OTHER_KINDS: usize = 2;
 
 /// Lists the kinds of decision whose route differs from that of the largest spending, with their deciders if there are few.
-fn other_deciders(scenario: &Scenario) -> String {
+fn list_other_deciders(scenario: &Scenario) -> String {
     let Some(largest) = scenario.dearest_source() else { return String::new() };
     let shown = scenario.sources[largest.idx()].kind;
     let kinds = distinct(scenario.sources.iter().map(|source| source.kind));

@@ -12,7 +12,7 @@ use crate::story::words;
 const MAX_CHARTS: usize = 2;
 
 /// Fills `answers` into the condition `when`, and adds the assumed value if `steps` has it as a percentage.
-fn fill_condition(when: &str, answers: &str, steps: &[Reply]) -> String {
+fn format_condition(when: &str, answers: &str, steps: &[Reply]) -> String {
     // The verb agrees with a single thief.
     let when = if answers == "one" { when.replace(" steal", " steals") } else { when.to_owned() };
     let assumed = steps.iter().find(|step| step.assumed).and_then(|step| step.words.strip_suffix(" % (assumed)"));
@@ -27,17 +27,17 @@ fn reversing_condition(switch: &Switch, steps: &[Reply]) -> String {
     let assumed = switch.steps.iter().position(|step| step.assumed).unwrap_or(0);
     let reverses = |step: &&Reply| step.best == nearest_reversal(switch).best;
     let (below, above) = (switch.steps[..assumed].iter().rfind(reverses), switch.steps[assumed..].iter().find(reverses));
-    let answers: Vec<String> = below.into_iter().chain(above).map(|step| describe_value(switch, step)).collect();
-    format!("if {}", fill_condition(&switch.when, &answers.join(" or "), steps))
+    let answers: Vec<String> = below.into_iter().chain(above).map(|step| describe_reversing_value(switch, step)).collect();
+    format!("if {}", format_condition(&switch.when, &answers.join(" or "), steps))
 }
 
 /// States the single nearest value that reverses the recommendation.
 pub fn nearest_reversing_condition(switch: &Switch) -> String {
-    fill_condition(&switch.when, &describe_value(switch, nearest_reversal(switch)), &[])
+    format_condition(&switch.when, &describe_reversing_value(switch, nearest_reversal(switch)), &[])
 }
 
 /// Describes a reversing value. It is marked "exactly" if a more extreme value changes the choice again, so it is not a threshold.
-fn describe_value(switch: &Switch, step: &Reply) -> String {
+fn describe_reversing_value(switch: &Switch, step: &Reply) -> String {
     let place = |predicate: &dyn Fn(&Reply) -> bool| switch.steps.iter().position(predicate).unwrap_or(0);
     let (assumed, here) = (place(&|step| step.assumed), place(&|other| std::ptr::eq(other, step)));
     let beyond = if here > assumed { &switch.steps[here..] } else { &switch.steps[..here] };
@@ -99,13 +99,13 @@ pub fn describe_certainty(context: &Context, quick: bool) -> String {
 }
 
 /// The most reversing assumptions without a chart that are listed individually.
-const MAX_LISTED: usize = 4;
+const MAX_LISTED_REVERSALS: usize = 4;
 
 /// Lists the reversing assumptions that have no chart.
 fn describe_uncharted(context: &Context) -> String {
     let is_charted = |switch: &Switch| charted_switches(context.brief).any(|charted| std::ptr::eq(charted, switch));
     let mut left: Vec<&Switch> = context.brief.switches.iter().filter(|switch| !is_charted(switch)).collect();
-    let more = left.split_off(left.len().min(MAX_LISTED)).len() as u32;
+    let more = left.split_off(left.len().min(MAX_LISTED_REVERSALS)).len() as u32;
     left.sort_by_key(|switch| nearest_reversal(switch).best);
     let also = left.chunk_by(|one, other| nearest_reversal(one).best == nearest_reversal(other).best).map(|same| {
         let gain = |switch: &Switch| describe_advantage(context, nearest_reversal(switch), context.best);
@@ -123,7 +123,7 @@ fn describe_robustness(context: &Context) -> String {
     let case = |asked: &Inquiry| {
         let ends = [asked.steps.first(), asked.steps.last()].into_iter().flatten().filter(|step| !step.assumed);
         let ends: Vec<&str> = ends.map(|step| step.words.as_str()).collect();
-        format!("if {}", fill_condition(&asked.when, &ends.join(" or "), &[]))
+        format!("if {}", format_condition(&asked.when, &ends.join(" or "), &[]))
     };
     let all: Vec<String> = context.brief.asked.iter().filter(is_robust).map(case).collect();
     if all.is_empty() { String::new() } else { format!(" The choice stays {}.", words::list(&all)) }
@@ -142,7 +142,7 @@ fn describe_lost_savings(context: &Context) -> String {
     };
     let answerable = context.brief.asked.iter().filter(|asked| asked.asker.is_no_modeller());
     let mut cases = answerable.flat_map(|asked| {
-        asked.steps.iter().filter(saves_nothing).map(|step| fill_condition(&asked.when, &step.words, &asked.steps))
+        asked.steps.iter().filter(saves_nothing).map(|step| format_condition(&asked.when, &step.words, &asked.steps))
     });
     cases.next().map_or_else(String::new, |case| format!("{} may save nothing, for example if {case}.", context.name(best)))
 }

@@ -7,7 +7,7 @@ const HEADLINE_ORDER: [Row; 8] =
     [Row::Taken, Row::Failed, Row::Open, Row::Unpaid, Row::Stopped, Row::Harmful, Row::Wait, Row::Long];
 
 /// The headline prefers a difference of this many times the tie threshold to an earlier criterion's smaller difference.
-const LARGE_DIFFERENCE: f64 = 2.0;
+const LARGE_DIFFERENCE_FACTOR: f64 = 2.0;
 
 /// How the recommended rule set compares with the runner-up.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -31,7 +31,7 @@ impl Verdict {
             };
             HEADLINE_ORDER.into_iter().find_map(|row| Some((row, amount(row)?)))
         };
-        match advantage(LARGE_DIFFERENCE).or_else(|| advantage(1.0)) {
+        match advantage(LARGE_DIFFERENCE_FACTOR).or_else(|| advantage(1.0)) {
             _ if are_equivalent(trials) => Verdict::Equivalent,
             _ if !choice.is_sure => Verdict::Inconclusive,
             Some((row, more)) => Verdict::Better(row, more),

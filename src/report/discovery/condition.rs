@@ -31,7 +31,7 @@ pub struct Condition {
     /// The index of the metric.
     pub metric: usize,
     relation: Relation,
-    number: f64,
+    threshold: f64,
     /// The condition as it was typed, with single spaces.
     pub shown: String,
 }
@@ -67,18 +67,18 @@ impl Condition {
         if let Some(hint) = plainly(word).filter(|_| matches!(unit, Some(Unit::Money | Unit::Count)) && has_two_meanings(word)) {
             return Err(wrong_value(format!("expected an unambiguous number, found `{word}`"), &hint));
         }
-        let Some(number) = parse_value(word, unit) else {
+        let Some(threshold) = parse_value(word, unit) else {
             let found = if word.is_empty() { "none".to_owned() } else { format!("`{word}`") };
-            let (expected, hint) = expected_value(unit);
+            let (expected, hint) = describe_accepted_values(unit);
             return Err(wrong_value(format!("expected {expected}, found {found}"), hint));
         };
         let shown = text.split_whitespace().collect::<Vec<&str>>().join(" ");
-        Ok(Condition { metric, relation, number, shown })
+        Ok(Condition { metric, relation, threshold, shown })
     }
 
     /// Whether a value is a case.
     pub fn holds(&self, value: f64) -> bool {
-        (self.relation)(value, self.number)
+        (self.relation)(value, self.threshold)
     }
 }
 
@@ -104,7 +104,7 @@ fn parse_value(word: &str, unit: Option<Unit>) -> Option<f64> {
 }
 
 /// Describes the values that a unit accepts, and an example.
-fn expected_value(unit: Option<Unit>) -> (&'static str, &'static str) {
+fn describe_accepted_values(unit: Option<Unit>) -> (&'static str, &'static str) {
     match unit {
         Some(Unit::Share) => ("a share", "write it as `10%` or `0.1`"),
         Some(Unit::YesNo) => ("`yes` or `no`", "for example `captured = yes`"),

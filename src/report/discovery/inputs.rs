@@ -6,7 +6,7 @@ use crate::tables::{Axis, Levels, Tables, scale};
 use folkmoot_base::format;
 
 /// Distinct values up to which limits go by the values themselves.
-const MAX_LEVELS: usize = 12;
+const MAX_DISCRETE_LEVELS: usize = 12;
 /// Range of whole numbers up to which they do too.
 const MAX_INTEGER_RANGE: f64 = 60.0;
 
@@ -57,7 +57,7 @@ fn is_discrete(axis: &Axis) -> bool {
     let Levels::Numbers(_, numbers) = &axis.levels else { return true };
     let low = numbers.iter().copied().fold(f64::INFINITY, f64::min);
     let high = numbers.iter().copied().fold(f64::NEG_INFINITY, f64::max);
-    axis.cells.len() <= MAX_LEVELS || factor * (high - low) <= MAX_INTEGER_RANGE && numbers.iter().all(whole)
+    axis.cells.len() <= MAX_DISCRETE_LEVELS || factor * (high - low) <= MAX_INTEGER_RANGE && numbers.iter().all(whole)
 }
 
 /// Formats a value of an axis as it would be typed.

@@ -28,7 +28,7 @@ pub struct DiscoveryReport<'a> {
     /// The number of points held out of the search.
     pub n_held_out: usize,
     pub(crate) condition: Condition,
-    pub(crate) searched: SearchSpace,
+    pub(crate) search_space: SearchSpace,
 }
 
 impl<'a> DiscoveryReport<'a> {
@@ -43,22 +43,22 @@ impl<'a> DiscoveryReport<'a> {
         let axes = varying_axes(tables, folder, axes)?;
         let values = tables.values(&[condition.metric])?.remove(0);
         ensure_some_cases(tables, &condition, &values)?;
-        check_alpha(search.patience.alpha)?;
-        let searched = inputs::search_space(tables, &axes, &condition, &values);
-        let found = discover(&searched.cases, search);
+        check_peeling_share(search.patience.alpha)?;
+        let search_space = inputs::search_space(tables, &axes, &condition, &values);
+        let found = discover(&search_space.cases, search);
         let tree =
-            tree(&searched.cases, Growth { depth: 3, least: search.patience.least, level: search.level, seed: search.seed });
-        let n_held_out = found.searched.iter().filter(|searched| !**searched).count();
-        Ok(DiscoveryReport { tables, found, tree, all: searched.cases.tally(|_| true), n_held_out, condition, searched })
+            tree(&search_space.cases, Growth { depth: 3, least: search.patience.least, level: search.level, seed: search.seed });
+        let n_held_out = found.searched.iter().filter(|search_space| !**search_space).count();
+        Ok(DiscoveryReport { tables, found, tree, all: search_space.cases.tally(|_| true), n_held_out, condition, search_space })
     }
 
     /// Returns the axis of an input, by the index that boxes and the tree use.
     pub fn axis(&self, input: usize) -> &'a Axis {
-        &self.tables.axes[self.searched.axes[input]]
+        &self.tables.axes[self.search_space.axes[input]]
     }
 
     /// Describes the limits of a box.
-    pub(crate) fn describe(&self, bounds: &Bounds, name: Name) -> String {
+    pub(crate) fn describe_box(&self, bounds: &Bounds, name: Name) -> String {
         let limits =
             bounds.restricted().into_iter().map(|input| inputs::describe_limit(self.axis(input), &bounds.0[input], name));
         limits.collect::<Vec<String>>().join(" and ")
@@ -66,7 +66,7 @@ impl<'a> DiscoveryReport<'a> {
 
     fn box_json(&self, found: &FinalBox) -> Value {
         let held = found.held.as_ref().map(|held| {
-            let interval = held.interval(&self.searched.cases, 0.95);
+            let interval = held.interval(&self.search_space.cases, 0.95);
             json!({
                 "points": held.inside.points,
                 "runs": held.inside.runs,
@@ -82,7 +82,7 @@ impl<'a> DiscoveryReport<'a> {
             merge(self.limit_json(limit.input, &found.bounds.0[limit.input]), test)
         });
         json!({
-            "words": self.describe(&found.bounds, short_name),
+            "words": self.describe_box(&found.bounds, short_name),
             "coverage": found.step.coverage,
             "density": found.step.density,
             "mass": found.step.mass,
@@ -127,7 +127,7 @@ impl Serialize for DiscoveryReport<'_> {
 }
 
 /// Checks the share that one peeling step removes.
-fn check_alpha(share: f64) -> Result<(), Error> {
+fn check_peeling_share(share: f64) -> Result<(), Error> {
     if (0.001..=0.5).contains(&share) {
         return Ok(());
     }

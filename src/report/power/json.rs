@@ -26,10 +26,10 @@ impl Serialize for Sheet {
             "banzhaf_method": method(power.banzhaf.method),
             "shapley_method": method(power.shapley.method),
             "seats": seats_json(self),
-            "groups": self.groups.iter().map(|one| group(self, one)).collect::<Value>(),
+            "groups": self.groups.iter().map(|one| group_json(self, one)).collect::<Value>(),
             "coalitions": counts.map(|counts| counts.coalitions().to_string()),
             "winning": counts.map(|counts| counts.winning.to_string()),
-            "act": estimate(power.banzhaf.act, counts.map(Counts::act).map(|act| act.to_string())),
+            "act": estimate_json(power.banzhaf.act, counts.map(Counts::act).map(|act| act.to_string())),
             "nakamoto_pass": power.nakamoto_pass,
             "nakamoto_block": power.nakamoto_block,
             "gini_weight": self.concentration.as_ref().map(|held| held.gini),
@@ -71,7 +71,7 @@ fn seats_json(sheet: &Sheet) -> Vec<Value> {
             "swings": power.banzhaf.counts.as_ref().map(|counts| counts.swings[seat].to_string()),
         });
         for ((name, index), exact) in INDICES.into_iter().zip(sheet.indices(seat)).zip(exact(seat)) {
-            object[name] = index.map_or(Value::Null, |index| estimate(index, exact));
+            object[name] = index.map_or(Value::Null, |index| estimate_json(index, exact));
         }
         object
     };
@@ -84,11 +84,11 @@ fn exact_fractions(counts: &Counts, seat: usize) -> [Option<String>; 4] {
     shares.map(|share| share.map(|share| share.to_string()))
 }
 
-fn group(sheet: &Sheet, group: &Group) -> Value {
+fn group_json(sheet: &Sheet, group: &Group) -> Value {
     let ([weight, banzhaf, shapley], seats) = (sheet.together(group), group.seats.len());
     json!({ "name": group.name, "seats": seats, "weight_share": weight, "banzhaf": banzhaf, "shapley_shubik": shapley })
 }
 
-fn estimate(Estimate { value, low, high }: Estimate, exact: Option<String>) -> Value {
+fn estimate_json(Estimate { value, low, high }: Estimate, exact: Option<String>) -> Value {
     json!({ "value": value, "low": low, "high": high, "exact": exact })
 }

@@ -26,7 +26,7 @@ pub struct PowerReport {
 impl PowerReport {
     /// Computes the indices: exactly if that takes only seconds, and otherwise by sampling.
     pub fn new(scenario: &Scenario) -> Self {
-        let (whole_way, stages) = (routes::all_routes(scenario), stages::of(scenario));
+        let (whole_way, stages) = (routes::power_of_all_routes(scenario), stages::of(scenario));
         PowerReport { scenario: scenario.name.clone(), seed: scenario.seed.to_string(), replicate: 0, whole_way, stages }
     }
 }

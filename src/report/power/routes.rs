@@ -87,7 +87,7 @@ pub struct Player {
 }
 
 /// Computes the power over every route, in the order of the file and then by cost.
-pub(super) fn all_routes(scenario: &Scenario) -> Vec<RoutePower> {
+pub(super) fn power_of_all_routes(scenario: &Scenario) -> Vec<RoutePower> {
     let procedures = control::procedures(scenario);
     // Kinds and sizes often share a game, and a large one takes seconds.
     let mut known: Vec<(&Control, PowerTable)> = Vec::new();

@@ -139,19 +139,19 @@ impl Sheet {
         let (quotas, total, n) = (game.quotas(), game.total(), game.n_players());
         if quotas[0] == quotas[n] {
             let quota = match &self.unit {
-                Unit::Lots { quota, places, .. } => decimal(quota.clone(), *places),
+                Unit::Lots { quota, places, .. } => format_decimal(quota.clone(), *places),
                 // The least above a half may be too little more to be seen.
                 Unit::Parts(_) if quotas[0] == total / 2 + 1 => {
-                    return format!("{done} more than half of {} votes", self.votes_up(total));
+                    return format!("{done} more than half of {} votes", self.fmt_ceiling(total));
                 }
-                Unit::Millionths | Unit::Parts(_) => self.votes_up(quotas[0]),
+                Unit::Millionths | Unit::Parts(_) => self.fmt_ceiling(quotas[0]),
             };
-            return format!("{done} {quota} or more of {} votes", self.votes_up(total));
+            return format!("{done} {quota} or more of {} votes", self.fmt_ceiling(total));
         }
         let heads = quotas.iter().position(|&quota| quota <= total).unwrap_or(n);
         match quotas[heads..].iter().all(|&quota| quota == 0) {
             true => format!("{done} {heads} or more of {n} seats"),
-            false => format!("{done} {heads} or more of {n} seats with {} votes, or more seats", self.votes_up(quotas[heads])),
+            false => format!("{done} {heads} or more of {n} seats with {} votes, or more seats", self.fmt_ceiling(quotas[heads])),
         }
     }
 
@@ -160,7 +160,7 @@ impl Sheet {
         let Form::Weights(game) = &self.body.form else { return None };
         let quotas = game.quotas();
         (quotas.first() == quotas.last()).then(|| match &self.unit {
-            Unit::Lots { quota, places, .. } => decimal(quota.clone(), *places),
+            Unit::Lots { quota, places, .. } => format_decimal(quota.clone(), *places),
             Unit::Millionths | Unit::Parts(_) => self.votes(quotas[0]),
         })
     }
@@ -168,14 +168,14 @@ impl Sheet {
     /// Weight in votes, exactly.
     pub fn votes(&self, weight: u128) -> String {
         match &self.unit {
-            Unit::Lots { votes, places, .. } => decimal(votes * weight, *places),
-            Unit::Millionths => decimal(weight.into(), 6),
+            Unit::Lots { votes, places, .. } => format_decimal(votes * weight, *places),
+            Unit::Millionths => format_decimal(weight.into(), 6),
             Unit::Parts(per_vote) => format::plain(weight as f64 / per_vote, 6),
         }
     }
 
     /// Weight in votes, up to the next whole vote where only whole votes are held.
-    fn votes_up(&self, weight: u128) -> String {
+    fn fmt_ceiling(&self, weight: u128) -> String {
         let one = u128::from(Weight::ONE.0);
         let whole = self.unit == Unit::Millionths && self.weights.iter().all(|held| held.is_multiple_of(Weight::ONE.0));
         self.votes(if whole { weight.div_ceil(one) * one } else { weight })
@@ -183,6 +183,6 @@ impl Sheet {
 }
 
 /// Formats digits of which the last `places` are decimals.
-pub(crate) fn decimal(digits: BigUint, places: u32) -> String {
+pub(crate) fn format_decimal(digits: BigUint, places: u32) -> String {
     TokenAmount::from_parts(digits, places).to_string()
 }

@@ -76,11 +76,11 @@ fn stage_power(scenario: &Scenario, world: &World, stage: &Stage, row: usize, ki
         let sheet = Sheet::of(names.collect(), weights, unit, game, (scenario.seed, Key::of(&address)));
         Sheet { groups: groups.collect(), ..sheet }
     });
-    let notes = notes(scenario, stage);
+    let notes = stage_caveats(scenario, stage);
     AtRest { kind: kind.to_owned(), stage: stage.name.clone(), body, mechanism: stage.mechanism.key(), notes, found }
 }
 
-fn notes(scenario: &Scenario, stage: &Stage) -> Vec<&'static str> {
+fn stage_caveats(scenario: &Scenario, stage: &Stage) -> Vec<&'static str> {
     let is_elected = matches!(stage.decider, Decider::Body(body) if scenario.bodies[body.idx()].elected.is_some());
     let mut notes = Vec::new();
     notes.extend(scenario.panel(stage, 0).map(|_| "each panel is drawn from these seats with equal probability"));

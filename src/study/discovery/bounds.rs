@@ -30,13 +30,13 @@ impl Bounds {
 
     /// Whether a point lies within all limits.
     pub fn hold(&self, cases: &Cases, point: usize) -> bool {
-        self.0.iter().zip(&cases.inputs).all(|(limit, input)| limit.holds(&input.values, point))
+        self.0.iter().zip(&cases.inputs).all(|(limit, input)| limit.contains_point(&input.values, point))
     }
 
     /// The same, but for one input.
     pub fn hold_but(&self, cases: &Cases, point: usize, but: usize) -> bool {
         let limits = self.0.iter().zip(&cases.inputs).enumerate();
-        limits.filter(|(at, _)| *at != but).all(|(_, (limit, input))| limit.holds(&input.values, point))
+        limits.filter(|(at, _)| *at != but).all(|(_, (limit, input))| limit.contains_point(&input.values, point))
     }
 
     /// Numbers of the inputs that have a limit.
@@ -55,7 +55,7 @@ impl Bounds {
     pub fn rounded(&self, cases: &Cases) -> Bounds {
         let limit = |at: usize| match (&self.0[at], &cases.inputs[at].values) {
             (Limit::Between { low, high }, InputValues::Numbers(numbers)) if cases.inputs[at].shown > 0.0 => {
-                let round = |end: Option<f64>| end.map(|end| round_cut(end, numbers, cases.inputs[at].shown));
+                let round = |end: Option<f64>| end.map(|end| round_threshold(end, numbers, cases.inputs[at].shown));
                 Limit::Between { low: round(*low), high: round(*high) }
             }
             (limit, _) => limit.clone(),
@@ -65,7 +65,7 @@ impl Bounds {
 }
 
 impl Limit {
-    fn holds(&self, values: &InputValues, point: usize) -> bool {
+    fn contains_point(&self, values: &InputValues, point: usize) -> bool {
         match (self, values) {
             (Limit::Free, _) => true,
             (Limit::Between { low, high }, InputValues::Numbers(numbers)) => {
@@ -82,7 +82,7 @@ impl Limit {
     }
 
     /// Both ends.
-    pub(super) fn ends(&self) -> (Option<f64>, Option<f64>) {
+    pub(super) fn endpoints(&self) -> (Option<f64>, Option<f64>) {
         match self {
             Limit::Between { low, high } => (*low, *high),
             Limit::Free | Limit::Among(_) => (None, None),
@@ -91,7 +91,7 @@ impl Limit {
 }
 
 /// The number with the fewest digits, on the scale of people, that lies strictly between the same two values as `cut` does.
-fn round_cut(cut: f64, numbers: &[f64], shown: f64) -> f64 {
+fn round_threshold(cut: f64, numbers: &[f64], shown: f64) -> f64 {
     let below = numbers.iter().copied().filter(|number| *number < cut).fold(f64::NEG_INFINITY, f64::max);
     let above = numbers.iter().copied().filter(|number| *number > cut).fold(f64::INFINITY, f64::min);
     let on_value = numbers.iter().any(|number| (number - cut).abs() <= 0.0);
@@ -135,7 +135,7 @@ mod tests {
         let cut = |low: f64| Bounds::free(&cases()).with(0, Limit::Between { low: Some(low), high: None });
         for (low, round) in [(0.200_65, 0.2), (0.3571, 0.4), (0.1485, 0.1)] {
             let found = cut(low).rounded(&cases());
-            let (found, _) = found.0[0].ends();
+            let (found, _) = found.0[0].endpoints();
             let expected = if round > 0.11 { round } else { 0.15 };
             assert!(found.is_some_and(|found| (found - expected).abs() < 1e-12), "{low}: {found:?}");
         }

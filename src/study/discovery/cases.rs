@@ -69,7 +69,7 @@ impl CaseCount {
     }
 
     /// The same, 0 without runs.
-    pub(super) fn mean(self) -> f64 {
+    pub(super) fn density_or_zero(self) -> f64 {
         self.density().unwrap_or(0.0)
     }
 }
@@ -87,16 +87,16 @@ impl Cases {
 
     /// Counts the points that are asked for.
     pub fn tally(&self, wanted: impl Fn(usize) -> bool) -> CaseCount {
-        (0..self.len()).filter(|&point| wanted(point)).map(|point| self.of(point)).fold(CaseCount::default(), CaseCount::add)
+        (0..self.len()).filter(|&point| wanted(point)).map(|point| self.count(point)).fold(CaseCount::default(), CaseCount::add)
     }
 
     /// A single point.
-    pub(super) fn of(&self, point: usize) -> CaseCount {
+    pub(super) fn count(&self, point: usize) -> CaseCount {
         CaseCount { points: 1, runs: self.runs[point], hits: self.hits[point] }
     }
 
     /// Some of the points in random order, by their place among them; those that share their luck stay together.
-    pub(super) fn order(&self, among: &[usize], dice: &Dice, what: &str, number: u64) -> Vec<usize> {
+    pub(super) fn permutation(&self, among: &[usize], dice: &Dice, what: &str, number: u64) -> Vec<usize> {
         let crossing = self.crossing.among(among);
         match crossing.is_crossed() {
             true => crossing.order(among.len(), &mut dice.stream(Purpose::Resample, Key::of(what).nth(number), Key::NONE, 0)),

@@ -32,7 +32,7 @@ impl PeelContext<'_> {
             match &input.values {
                 InputValues::Numbers(_) => {
                     let groups = self.order.groups(self.cases, at, |point| inside[point]);
-                    let (low, high) = bounds.0[at].ends();
+                    let (low, high) = bounds.0[at].endpoints();
                     if let Some(cut) = cut_above(&groups, self.share) {
                         let tally = total_count(groups.iter().filter(|group| group.value <= cut));
                         all.push(Candidate { bounds: bounds.with(at, Limit::between(low, Some(cut))), tally });
@@ -81,7 +81,7 @@ impl PeelContext<'_> {
     /// The limit moved outwards at each of its ends.
     fn widened_limits(&self, limit: &Limit, at: usize, near: &[bool]) -> Vec<Limit> {
         let groups = self.order.groups(self.cases, at, |point| near[point]);
-        let (low, high) = limit.ends();
+        let (low, high) = limit.endpoints();
         let mut limits = Vec::new();
         if let Some(low) = low {
             let beyond: Vec<TiedGroup> = groups.iter().copied().filter(|group| group.value <= low).collect();

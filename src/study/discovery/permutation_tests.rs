@@ -22,7 +22,7 @@ pub struct Restriction {
 }
 
 /// Shuffles that a limit is put to.
-const SHUFFLES: u64 = 999;
+const N_PERMUTATIONS: u64 = 999;
 /// Shuffles that the search is put to.
 pub const SEARCHES: u64 = 199;
 
@@ -34,27 +34,27 @@ pub fn restrictions(cases: &Cases, open: &[bool], bounds: &Bounds, seed: u64) ->
         let is_near = |point: usize| open[point] && bounds.hold_but(cases, point, input);
         let without = cases.tally(is_near);
         let p = if single {
-            quasi_p(with, without)
+            quasi_p_value(with, without)
         } else {
             let near: Vec<usize> = (0..cases.len()).filter(|point| is_near(*point)).collect();
-            shuffled_p(cases, &near, bounds, with.mean(), &Dice::new(seed, input as u64))
+            permutation_p_value(cases, &near, bounds, with.density_or_zero(), &Dice::new(seed, input as u64))
         };
-        Restriction { input, density_without: without.mean(), p }
+        Restriction { input, density_without: without.density_or_zero(), p }
     };
     bounds.restricted().into_iter().map(of).collect()
 }
 
 /// At least so many cases among so many runs, if each were one with the probability that it has without the limit.
-fn quasi_p(with: CaseCount, without: CaseCount) -> f64 {
+fn quasi_p_value(with: CaseCount, without: CaseCount) -> f64 {
     let (Ok(runs), Ok(hits)) = (u32::try_from(with.runs), u32::try_from(with.hits)) else { return 0.0 };
-    binomial::at_least(runs, without.mean(), hits).min(1.0)
+    binomial::at_least(runs, without.density_or_zero(), hits).min(1.0)
 }
 
 /// The share of shuffles of the points near a box in which it is as dense as was `seen`.
-fn shuffled_p(cases: &Cases, near: &[usize], bounds: &Bounds, seen: f64, dice: &Dice) -> f64 {
+fn permutation_p_value(cases: &Cases, near: &[usize], bounds: &Bounds, seen: f64, dice: &Dice) -> f64 {
     let inside: Vec<usize> = (0..near.len()).filter(|&at| bounds.hold(cases, near[at])).collect();
-    share(SHUFFLES, |shuffle| {
-        let order = cases.order(near, dice, "limit", shuffle);
+    share(N_PERMUTATIONS, |shuffle| {
+        let order = cases.permutation(near, dice, "limit", shuffle);
         let sum = |of: &[u64]| inside.iter().map(|&at| of[near[order[at]]]).sum::<u64>() as f64;
         sum(&cases.hits) >= seen * sum(&cases.runs) - 1e-9
     })
@@ -77,7 +77,7 @@ pub fn search_p(cases: &Cases, order: &SortedInputs, open: &[bool], patience: Pa
     let among: Vec<usize> = (0..cases.len()).filter(|&point| open[point]).collect();
     let dice = Dice::new(seed, 0);
     share(SEARCHES, |shuffle| {
-        let shuffled = cases.shuffled(&among, &cases.order(&among, &dice, "search", shuffle));
+        let shuffled = cases.shuffled(&among, &cases.permutation(&among, &dice, "search", shuffle));
         most(&peel_and_paste(&shuffled, order, open, patience)) >= seen - 1e-12
     })
 }

@@ -118,7 +118,7 @@ pub fn discover(cases: &Cases, search: Search) -> Discovery {
     let order = SortedInputs::new(cases);
     let mut found = Discovery { boxes: Vec::new(), last: None, searched: searched.clone() };
     let (mut open, mut back) = (searched, found.searched.iter().map(|searched| !searched).collect::<Vec<bool>>());
-    let everywhere = cases.tally(|point| open[point]).mean();
+    let everywhere = cases.tally(|point| open[point]).density_or_zero();
     while found.boxes.len() < search.most {
         let seed = search.seed.wrapping_add(found.boxes.len() as u64);
         let steps = peel_and_paste(cases, &order, &open, search.patience);
@@ -223,7 +223,7 @@ mod tests {
         assert_eq!(found.boxes.len(), 2, "{:?}", found.boxes.iter().map(|one| &one.bounds).collect::<Vec<_>>());
         let holds = |bounds: &super::Bounds, place: [f64; 2]| {
             bounds.0.iter().zip(place).all(|(limit, at)| {
-                let (low, high) = limit.ends();
+                let (low, high) = limit.endpoints();
                 low.is_none_or(|low| at >= low) && high.is_none_or(|high| at <= high)
             })
         };

@@ -20,7 +20,7 @@ impl SortedInputs {
         let InputValues::Numbers(numbers) = &cases.inputs[input].values else { return Vec::new() };
         let mut groups: Vec<TiedGroup> = Vec::new();
         for &point in self.0[input].iter().filter(|&&point| wanted(point)) {
-            let (value, tally) = (numbers[point], cases.of(point));
+            let (value, tally) = (numbers[point], cases.count(point));
             match groups.last_mut() {
                 Some(last) if last.value >= value => last.tally = last.tally + tally,
                 _ => groups.push(TiedGroup { value, tally }),
@@ -46,7 +46,7 @@ pub struct TiedGroup {
 /// `get_quantile` of EMA Workbench and of sdtoolkit, on runs written out one by one.
 pub fn cut_below(groups: &[TiedGroup], share: f64) -> Option<f64> {
     let place = (total_runs(groups)? - 1) as f64 * share;
-    let (low, high) = (group_at(groups, place.floor() as u64), group_at(groups, place.ceil() as u64));
+    let (low, high) = (group_at_rank(groups, place.floor() as u64), group_at_rank(groups, place.ceil() as u64));
     let high = if low == high { (high + 1).min(groups.len() - 1) } else { high };
     Some((groups[low].value + groups[high].value) / 2.0)
 }
@@ -54,7 +54,7 @@ pub fn cut_below(groups: &[TiedGroup], share: f64) -> Option<f64> {
 /// The same at the upper end.
 pub fn cut_above(groups: &[TiedGroup], share: f64) -> Option<f64> {
     let place = (total_runs(groups)? - 1) as f64 * (1.0 - share);
-    let (low, high) = (group_at(groups, place.floor() as u64), group_at(groups, place.ceil() as u64));
+    let (low, high) = (group_at_rank(groups, place.floor() as u64), group_at_rank(groups, place.ceil() as u64));
     let low = if low == high { low.saturating_sub(1) } else { low };
     Some((groups[low].value + groups[high].value) / 2.0)
 }
@@ -64,7 +64,7 @@ fn total_runs(groups: &[TiedGroup]) -> Option<u64> {
 }
 
 /// The group of the run at a place, from 0.
-fn group_at(groups: &[TiedGroup], place: u64) -> usize {
+fn group_at_rank(groups: &[TiedGroup], place: u64) -> usize {
     let mut before = 0;
     let holds = |group: &TiedGroup| {
         before += group.tally.runs;

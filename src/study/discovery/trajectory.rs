@@ -43,9 +43,9 @@ pub fn peel_and_paste(cases: &Cases, order: &SortedInputs, open: &[bool], patien
     // Peel until nothing is gained, or the box would be too small.
     loop {
         let here = &steps[steps.len() - 1];
-        let gain = |next: &Candidate| (next.tally.mean() - here.density) / runs_removed(here.tally, next.tally);
+        let gain = |next: &Candidate| (next.tally.density_or_zero() - here.density) / runs_removed(here.tally, next.tally);
         let Some(next) = best_candidate(ground.peels(&here.bounds, &inside), gain) else { break };
-        let fits = whole.mass(next.tally) >= patience.least && next.tally.runs < here.tally.runs;
+        let fits = whole.share_of_runs(next.tally) >= patience.least && next.tally.runs < here.tally.runs;
         if !fits || gain(&next) <= 0.0 {
             break;
         }
@@ -55,9 +55,9 @@ pub fn peel_and_paste(cases: &Cases, order: &SortedInputs, open: &[bool], patien
     // Greed takes off too much of what came early: put back what makes the box denser.
     loop {
         let here = &steps[steps.len() - 1];
-        let gain = |next: &Candidate| (next.tally.mean() - here.density) / runs_removed(next.tally, here.tally);
+        let gain = |next: &Candidate| (next.tally.density_or_zero() - here.density) / runs_removed(next.tally, here.tally);
         let Some(next) = best_candidate(ground.pastes(&here.bounds), gain) else { break };
-        if next.tally.runs <= here.tally.runs || next.tally.mean() <= here.density {
+        if next.tally.runs <= here.tally.runs || next.tally.density_or_zero() <= here.density {
             break;
         }
         steps.push(whole.step(next.bounds, next.tally));
@@ -81,24 +81,24 @@ fn best_candidate(candidates: Vec<Candidate>, gain: impl Fn(&Candidate) -> f64) 
 
 /// What shares are of.
 pub struct Totals {
-    runs: u64,
-    hits: u64,
+    n_runs: u64,
+    n_cases: u64,
 }
 
 impl Totals {
     /// All runs, and the cases among those of the points that are searched.
     pub fn new(cases: &Cases, open: &[bool]) -> Totals {
-        Totals { runs: cases.tally(|_| true).runs, hits: cases.tally(|point| open[point]).hits }
+        Totals { n_runs: cases.tally(|_| true).runs, n_cases: cases.tally(|point| open[point]).hits }
     }
 
-    fn mass(&self, tally: CaseCount) -> f64 {
-        tally.runs as f64 / self.runs.max(1) as f64
+    fn share_of_runs(&self, tally: CaseCount) -> f64 {
+        tally.runs as f64 / self.n_runs.max(1) as f64
     }
 
     /// A box with what is inside.
     pub fn step(&self, bounds: Bounds, tally: CaseCount) -> Step {
-        let coverage = tally.hits as f64 / self.hits.max(1) as f64;
-        Step { bounds, tally, coverage, density: tally.mean(), mass: self.mass(tally) }
+        let coverage = tally.hits as f64 / self.n_cases.max(1) as f64;
+        Step { bounds, tally, coverage, density: tally.density_or_zero(), mass: self.share_of_runs(tally) }
     }
 }
 

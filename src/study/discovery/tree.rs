@@ -34,7 +34,7 @@ pub struct Parting {
 }
 
 /// Shuffles that a parting is put to.
-const SHUFFLES: u64 = 199;
+const N_PERMUTATIONS: u64 = 199;
 
 /// How a tree grows.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -52,73 +52,73 @@ pub struct Growth {
 /// Grows a tree over all points.
 pub fn tree(cases: &Cases, growth: Growth) -> Node {
     let order = SortedInputs::new(cases);
-    let least = growth.least * cases.tally(|_| true).runs as f64;
-    let grower = Grower { cases, order: &order, least, growth };
+    let min_leaf_runs = growth.least * cases.tally(|_| true).runs as f64;
+    let grower = TreeBuilder { cases, sorted_inputs: &order, min_leaf_runs, options: growth };
     grower.grow_node(&vec![true; cases.len()], growth.depth, Key::of("tree"))
 }
 
-struct Grower<'c> {
+struct TreeBuilder<'c> {
     cases: &'c Cases,
-    order: &'c SortedInputs,
-    least: f64,
-    growth: Growth,
+    sorted_inputs: &'c SortedInputs,
+    min_leaf_runs: f64,
+    options: Growth,
 }
 
 /// A way to part, and how much purer it makes things.
-struct Cut {
-    input: usize,
-    limits: [Limit; 2],
-    gain: f64,
+struct CandidateSplit {
+    input_index: usize,
+    branch_limits: [Limit; 2],
+    gini_gain: f64,
 }
 
-impl Grower<'_> {
+impl TreeBuilder<'_> {
     fn grow_node(&self, here: &[bool], depth: usize, place: Key) -> Node {
         let tally = self.cases.tally(|point| here[point]);
         let mixed = tally.hits > 0 && tally.hits < tally.runs;
-        let cut = if depth > 0 && mixed { self.best_cut(self.cases, here) } else { None };
+        let cut = if depth > 0 && mixed { self.best_split(self.cases, here) } else { None };
         let Some(cut) = cut else { return Node { tally, parting: None } };
         let p = self.permutation_p_value(here, &cut, place);
-        if p > self.growth.level {
+        if p > self.options.level {
             return Node { tally, parting: None };
         }
         let way = |which: usize| {
-            let bounds = Bounds::free(self.cases).with(cut.input, cut.limits[which].clone());
+            let bounds = Bounds::free(self.cases).with(cut.input_index, cut.branch_limits[which].clone());
             let there: Vec<bool> = (0..here.len()).map(|point| here[point] && bounds.hold(self.cases, point)).collect();
             self.grow_node(&there, depth - 1, place.nth(which as u64))
         };
         let ways = [way(0), way(1)];
-        Node { tally, parting: Some(Box::new(Parting { input: cut.input, limits: cut.limits, ways, p })) }
+        Node { tally, parting: Some(Box::new(Parting { input: cut.input_index, limits: cut.branch_limits, ways, p })) }
     }
 
     /// The parting that leaves both ways purest; of equals the first.
-    fn best_cut(&self, cases: &Cases, here: &[bool]) -> Option<Cut> {
+    fn best_split(&self, cases: &Cases, here: &[bool]) -> Option<CandidateSplit> {
         let cuts = (0..cases.inputs.len()).filter_map(|input| match &cases.inputs[input].values {
-            InputValues::Numbers(_) => self.best_numeric_cut(cases, here, input),
-            InputValues::Classes { n, of } => self.best_categorical_cut(cases, here, (input, *n, of)),
+            InputValues::Numbers(_) => self.best_numeric_split(cases, here, input),
+            InputValues::Classes { n, of } => self.class_cut(cases, here, (input, *n, of)),
         });
-        cuts.reduce(|best, next| if next.gain > best.gain { next } else { best })
+        cuts.reduce(|best, next| if next.gini_gain > best.gini_gain { next } else { best })
     }
 
-    fn best_numeric_cut(&self, cases: &Cases, here: &[bool], input: usize) -> Option<Cut> {
-        let groups = self.order.groups(cases, input, |point| here[point]);
+    fn best_numeric_split(&self, cases: &Cases, here: &[bool], input_index: usize) -> Option<CandidateSplit> {
+        let groups = self.sorted_inputs.groups(cases, input_index, |point| here[point]);
         let parts: Vec<CaseCount> = groups.iter().map(|group| group.tally).collect();
-        let (after, gain) = self.best_gini_split(&parts)?;
+        let (after, gini_gain) = self.best_gini_split(&parts)?;
         let cut = (groups[after].value + groups[after + 1].value) / 2.0;
-        let below = Bounds::free(cases).with(input, Limit::between(None, Some(cut))).rounded(cases);
-        let cut = below.0[input].ends().1;
-        Some(Cut { input, limits: [Limit::between(None, cut), Limit::between(cut, None)], gain })
+        let below = Bounds::free(cases).with(input_index, Limit::between(None, Some(cut))).rounded(cases);
+        let cut = below.0[input_index].endpoints().1;
+        Some(CandidateSplit { input_index, branch_limits: [Limit::between(None, cut), Limit::between(cut, None)], gini_gain })
     }
 
     /// Classes in the order of their density: for two outcomes the best parting is among the cuts of this order (Breiman).
-    fn best_categorical_cut(&self, cases: &Cases, here: &[bool], (input, n, of): (usize, usize, &[usize])) -> Option<Cut> {
+    fn class_cut(&self, cases: &Cases, here: &[bool], (input_index, n, of): (usize, usize, &[usize])) -> Option<CandidateSplit> {
         let tallies: Vec<CaseCount> = (0..n).map(|class| cases.tally(|point| here[point] && of[point] == class)).collect();
         let mut there: Vec<usize> = (0..n).filter(|&class| tallies[class].runs > 0).collect();
-        there.sort_by(|&a, &b| tallies[a].mean().total_cmp(&tallies[b].mean()).then(a.cmp(&b)));
-        let (after, gain) = self.best_gini_split(&there.iter().map(|&class| tallies[class]).collect::<Vec<CaseCount>>())?;
+        there.sort_by(|&a, &b| tallies[a].density_or_zero().total_cmp(&tallies[b].density_or_zero()).then(a.cmp(&b)));
+        let (after, gini_gain) = self.best_gini_split(&there.iter().map(|&class| tallies[class]).collect::<Vec<CaseCount>>())?;
         // A class that is not there goes with those that are rarer.
         let high: Vec<bool> = (0..n).map(|class| there[after + 1..].contains(&class)).collect();
         let low = high.iter().map(|high| !high).collect();
-        Some(Cut { input, limits: [Limit::Among(low), Limit::Among(high)], gain })
+        Some(CandidateSplit { input_index, branch_limits: [Limit::Among(low), Limit::Among(high)], gini_gain })
     }
 
     /// After which part to cut, and the loss of Gini's impurity that this brings, in runs.
@@ -131,7 +131,7 @@ impl Grower<'_> {
         let (mut below, mut best) = (CaseCount::default(), None);
         for (at, part) in parts.iter().enumerate().take(parts.len().saturating_sub(1)) {
             below = below + *part;
-            if (below.runs.min(all.runs - below.runs) as f64) < self.least {
+            if (below.runs.min(all.runs - below.runs) as f64) < self.min_leaf_runs {
                 continue;
             }
             let above = impurity(all.runs - below.runs, all.hits - below.hits);
@@ -143,12 +143,12 @@ impl Grower<'_> {
         best
     }
 
-    fn permutation_p_value(&self, here: &[bool], cut: &Cut, place: Key) -> f64 {
+    fn permutation_p_value(&self, here: &[bool], cut: &CandidateSplit, place: Key) -> f64 {
         let among: Vec<usize> = (0..here.len()).filter(|&point| here[point]).collect();
-        let dice = Dice::new(self.growth.seed, place.0);
-        share(SHUFFLES, |shuffle| {
-            let shuffled = self.cases.shuffled(&among, &self.cases.order(&among, &dice, "parting", shuffle));
-            self.best_cut(&shuffled, here).is_some_and(|best| best.gain >= cut.gain - 1e-9)
+        let dice = Dice::new(self.options.seed, place.0);
+        share(N_PERMUTATIONS, |shuffle| {
+            let shuffled = self.cases.shuffled(&among, &self.cases.permutation(&among, &dice, "parting", shuffle));
+            self.best_split(&shuffled, here).is_some_and(|best| best.gini_gain >= cut.gini_gain - 1e-9)
         })
     }
 }
@@ -168,7 +168,7 @@ mod tests {
         let first = found.parting.as_ref().expect("the ways part");
         let inner = first.ways.iter().find_map(|way| way.parting.as_ref()).expect("and part again");
         let mut cuts: Vec<(usize, f64)> =
-            [first, inner].map(|parting| (parting.input, parting.limits[0].ends().1.expect("a number"))).to_vec();
+            [first, inner].map(|parting| (parting.input, parting.limits[0].endpoints().1.expect("a number"))).to_vec();
         cuts.sort_by_key(|cut| cut.0);
         assert!(cuts[0].0 == 0 && (cuts[0].1 - 0.4).abs() < 0.06, "{cuts:?}");
         assert!(cuts[1].0 == 1 && (cuts[1].1 - 0.5).abs() < 0.06, "{cuts:?}");

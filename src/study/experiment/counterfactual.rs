@@ -1,7 +1,7 @@
 //! Measures the effect of the rule under study: repeats a result folder's runs without it, using common random numbers, and
 //! writes the differences as a table.
 
-use super::compare::{Changes, Contest, Heat, compare_rounds, contrasts};
+use super::compare::{Changes, Contest, Heat, contrasts, run_and_compare};
 use super::execution::{Progress, RunContext, RunRequest};
 use crate::error::{Error, refusal};
 use crate::folder::{Folder, Rows, WITHOUT};
@@ -33,7 +33,7 @@ pub fn counterfactual(scenario: &Scenario) -> Result<Option<Scenario>, Error> {
 }
 
 /// Returns the ids of the waits for the kinds of decision that the rule belongs to, or for every kind if it belongs to none.
-fn waits_of_rule(with: &Scenario, without: &Scenario) -> Vec<String> {
+fn wait_metrics_of_rule(with: &Scenario, without: &Scenario) -> Vec<String> {
     let owners: Option<Vec<&str>> = with.without.iter().map(|path| path.strip_prefix("decisions.")?.split('.').next()).collect();
     let waits = waits_by_kind(&[with, without]).into_iter();
     waits.filter(|(kind, _)| owners.as_ref().is_none_or(|owners| owners.contains(kind))).map(|(_, id)| id).collect()
@@ -46,7 +46,7 @@ pub(super) fn run_counterfactual(
     (folder, rows, columns): (&Folder, &Rows, &[Column]),
     watch: &mut RunContext,
 ) -> Result<(), Halt> {
-    let waits = waits_of_rule(request.scenario, other);
+    let waits = wait_metrics_of_rule(request.scenario, other);
     let plain = columns.iter().enumerate().filter(|(_, column)| column.is_plain() || waits.contains(&column.id));
     let (places, metrics): (Vec<usize>, Vec<String>) = plain.map(|(place, column)| (place, column.id.clone())).unzip();
     let scenarios = [other.clone(), request.scenario.clone()];
@@ -69,7 +69,7 @@ pub(super) fn run_counterfactual(
             Some(Heat { replicate, runs, changes: vec![Changes::default()] })
         }
     };
-    let comparison = compare_rounds(&contest, before, watch.pool, worker, &mut |round| {
+    let comparison = run_and_compare(&contest, before, watch.pool, worker, &mut |round| {
         (watch.report)(Progress::Without);
         kept.keep(round)
     })?;

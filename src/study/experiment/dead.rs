@@ -38,9 +38,9 @@ pub struct Variation {
 /// Runs of a scenario as it stands.
 pub struct Baseline {
     /// The file that it was read from: there, what is not said still follows from what is.
-    file: PathBuf,
+    scenario_path: PathBuf,
     /// Its edits.
-    sets: Vec<(String, String)>,
+    overrides: Vec<(String, String)>,
     scenario: Scenario,
     runs: Vec<Run>,
 }
@@ -55,7 +55,7 @@ impl Baseline {
         let stop = AtomicBool::new(false);
         let mut worker = Worker::new(&scenario, &stop);
         let runs = (0..replicates).filter_map(|replicate| worker.run(replicate)).collect();
-        Ok(Baseline { file: path.to_owned(), sets: sets.to_vec(), scenario, runs })
+        Ok(Baseline { scenario_path: path.to_owned(), overrides: sets.to_vec(), scenario, runs })
     }
 
     /// Returns the number of runs for each value.
@@ -72,11 +72,11 @@ impl Baseline {
     pub fn vary(&self, knob: &Knob) -> Variation {
         let mut tried = Vec::new();
         for other in &knob.others {
-            for scenario in self.variants(&knob.path, other) {
+            for scenario in self.edited_scenarios(&knob.path, other) {
                 if tried.last() != Some(other) {
                     tried.push(other.clone());
                 }
-                if let Some(verdict) = self.differs(&scenario, other) {
+                if let Some(verdict) = self.detect_effect(&scenario, other) {
                     return Variation { knob: knob.clone(), tried, verdict };
                 }
             }
@@ -86,16 +86,17 @@ impl Baseline {
     }
 
     /// Applies an edit with every default held fixed and, if that gives another scenario, with the defaults that follow from the edit.
-    fn variants(&self, path: &str, value: &str) -> Vec<Scenario> {
+    fn edited_scenarios(&self, path: &str, value: &str) -> Vec<Scenario> {
         let edit = [(path.to_owned(), value.to_owned())];
         let resolved = Variant::new(&self.scenario, &edit).map(|variant| variant.scenario);
-        let written = Scenario::load_with(&self.file, &[&self.sets[..], &edit].concat()).ok().map(|(scenario, _)| scenario);
+        let written =
+            Scenario::load_with(&self.scenario_path, &[&self.overrides[..], &edit].concat()).ok().map(|(scenario, _)| scenario);
         let mut variants: Vec<Scenario> = resolved.into_iter().chain(written).collect();
         variants.dedup_by(|second, first| second.resolved == first.resolved);
         variants
     }
 
-    fn differs(&self, variant: &Scenario, value: &str) -> Option<Liveness> {
+    fn detect_effect(&self, variant: &Scenario, value: &str) -> Option<Liveness> {
         if metric_ids(variant) == metric_ids(&self.scenario) {
             let run = first_difference(&self.runs, variant)?;
             if run.status != Status::Ok && run.status != self.runs[run.replicate as usize].status {

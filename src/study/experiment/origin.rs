@@ -21,7 +21,7 @@ pub struct Origin {
     /// What ran: a sweep, or a scenario alone.
     pub plan: Plan,
     /// Ids of the points as the folder has them; other than ours if another version wrote it.
-    written: Vec<String>,
+    on_disk: Vec<String>,
 }
 
 /// Why rows cannot be made again.
@@ -43,21 +43,21 @@ impl Origin {
         let hint = "name a folder that `run`, `sweep` or `merge` wrote; the shards of a sweep are in its `shards/I-of-N`";
         let manifest =
             Manifest::read(folder)?.ok_or_else(|| refusal(folder, "no Folkmoot manifest", "a folder with results", hint))?;
-        let plan = match (load(folder, &manifest), manifest.is_current_model()) {
+        let plan = match (load_stored_plan(folder, &manifest), manifest.is_current_model()) {
             (Err(_), false) => return Err(manifest.model_mismatch(folder, "simulate its runs again").into()),
             (plan, _) => plan?,
         };
         let same = plan.hash == manifest.scenario_hash;
         if !same && manifest.is_current_model() {
-            return Err(changed_inputs(folder).into());
+            return Err(changed_inputs_error(folder).into());
         }
-        let written = match manifest.sweep {
+        let on_disk = match manifest.sweep {
             _ if same => Vec::new(),
             Some(_) => points_of(folder)?,
             None => vec![manifest.point.clone()],
         };
         let plan = stored::with_stored_columns(&plan, folder)?.unwrap_or(plan);
-        Ok(Origin { folder: folder.to_owned(), manifest, layout: sweep::layout(&plan), plan, written })
+        Ok(Origin { folder: folder.to_owned(), manifest, layout: sweep::layout(&plan), plan, on_disk })
     }
 
     /// Whether this version of the model wrote the folder. If not, results may differ.
@@ -68,7 +68,7 @@ impl Origin {
     /// The number of the point that the folder calls so.
     pub fn place(&self, point: &str) -> Option<usize> {
         let ours = self.layout.stems.iter().position(|stem| stem.point == point);
-        ours.or_else(|| self.written.iter().position(|written| written == point)).filter(|place| *place < self.layout.stems.len())
+        ours.or_else(|| self.on_disk.iter().position(|written| written == point)).filter(|place| *place < self.layout.stems.len())
     }
 
     /// The axes of a point: path and value, as tables show it.
@@ -79,7 +79,7 @@ impl Origin {
 }
 
 /// Reads the plan from the folder's copies of its inputs.
-fn load(folder: &Path, manifest: &Manifest) -> Result<Plan, Problems> {
+fn load_stored_plan(folder: &Path, manifest: &Manifest) -> Result<Plan, Problems> {
     if manifest.sweep.is_some() {
         return Plan::load(&folder.join(EXPERIMENT), Instead::default());
     }
@@ -88,7 +88,7 @@ fn load(folder: &Path, manifest: &Manifest) -> Result<Plan, Problems> {
 }
 
 /// The error for stored inputs of the current model that no longer give the recorded runs.
-pub(super) fn changed_inputs(folder: &Path) -> Error {
+pub(super) fn changed_inputs_error(folder: &Path) -> Error {
     let found = "a scenario or experiment that does not match the hash in manifest.json";
     refusal(folder, found, "the inputs that were run", "restore scenario.toml and experiment.toml from the original folder")
 }

@@ -19,16 +19,16 @@ use serde::Serialize;
 use std::sync::atomic::AtomicBool;
 
 /// Changes that are run again, at most.
-const FINALISTS: usize = 6;
+const MAX_FINALISTS: usize = 6;
 
 /// How many times as many runs each of them gets.
 pub const FINAL_FACTOR: u64 = 5;
 
 /// What is never decided is never decided wrongly: a change that raises this metric by more than so much is no finalist.
-const STALLING: (&str, f64) = ("open_at_horizon_share", 0.01);
+const BACKLOG_RISE_LIMIT: (&str, f64) = ("open_at_horizon_share", 0.01);
 
 /// A gain below this part of the goal's value is no reason to change a rule, however sure it is.
-const LEAST_GAIN: f64 = 0.005;
+const MIN_RELATIVE_GAIN: f64 = 0.005;
 
 /// What is asked for.
 pub struct ReformRequest<'a> {
@@ -83,11 +83,11 @@ impl Reform {
     /// Whether it serves the goal by more than chance, and by enough to matter.
     pub fn helps(&self) -> bool {
         self.effects[0].is_some_and(|effect| {
-            effect.is_gain == Some(true) && (effect.after - effect.before).abs() >= LEAST_GAIN * effect.before.abs()
+            effect.is_gain == Some(true) && (effect.after - effect.before).abs() >= MIN_RELATIVE_GAIN * effect.before.abs()
         })
     }
 
-    fn gain(&self, goal: &Column) -> f64 {
+    fn goal_improvement(&self, goal: &Column) -> f64 {
         let sign = if goal.better == Better::Down { -1.0 } else { 1.0 };
         self.effects[0].map_or(f64::NEG_INFINITY, |effect| sign * (effect.after - effect.before))
     }
@@ -104,17 +104,17 @@ pub fn reforms(request: &ReformRequest, stop: &AtomicBool, seen: &mut dyn FnMut(
 fn rank_changes(request: &ReformRequest, stop: &AtomicBool, seen: &mut dyn FnMut(usize)) -> Result<Reforms, Halt> {
     let ReformRequest { scenario, metrics, replicates, threads } = *request;
     let (changes, goal) = (single_changes(scenario), &metrics[0]);
-    let ids: Vec<String> = metrics.iter().map(|metric| metric.id.clone()).chain([STALLING.0.to_owned()]).collect();
+    let ids: Vec<String> = metrics.iter().map(|metric| metric.id.clone()).chain([BACKLOG_RISE_LIMIT.0.to_owned()]).collect();
     let (evaluator, mut runs_failed) = (Evaluator { metrics: &ids, threads, stop }, 0);
     // Returns the effects of each chosen change, and whether it leaves more proposals undecided.
     let mut evaluate = |chosen: &[usize], replicates, level: f64| -> Result<(Vec<Reform>, Vec<bool>), Halt> {
         let scenarios = std::iter::once(scenario).chain(chosen.iter().map(|at| &changes[*at].1)).collect();
-        let samples = evaluator.run(scenarios, replicates, || seen(changes.len() + FINALISTS + 2))?;
+        let samples = evaluator.run(scenarios, replicates, || seen(changes.len() + MAX_FINALISTS + 2))?;
         runs_failed += samples.iter().map(Sample::n_failed).sum::<u64>() as usize;
         let reform = |(at, variant): (&usize, &Sample)| {
-            let effects = metrics.iter().map(|metric| effect(metric, &samples[0], variant, level)).collect();
-            let open = samples[0].difference(variant, STALLING.0, Kind::Share, LEVEL);
-            (Reform { change: changes[*at].0.clone(), effects }, open.is_some_and(|open| open.difference > STALLING.1))
+            let effects = metrics.iter().map(|metric| paired_effect(metric, &samples[0], variant, level)).collect();
+            let open = samples[0].difference(variant, BACKLOG_RISE_LIMIT.0, Kind::Share, LEVEL);
+            (Reform { change: changes[*at].0.clone(), effects }, open.is_some_and(|open| open.difference > BACKLOG_RISE_LIMIT.1))
         };
         Ok(chosen.iter().zip(&samples[1..]).map(reform).unzip())
     };
@@ -122,22 +122,22 @@ fn rank_changes(request: &ReformRequest, stop: &AtomicBool, seen: &mut dyn FnMut
     let (screening, stalls) = evaluate(&chosen, 0..replicates, LEVEL)?;
     chosen.retain(|at| !stalls[*at]);
     let mut n_stalling = changes.len() - chosen.len();
-    chosen.retain(|at| screening[*at].gain(goal) > 0.0);
-    chosen.sort_by(|a, b| screening[*b].gain(goal).total_cmp(&screening[*a].gain(goal)));
+    chosen.retain(|at| screening[*at].goal_improvement(goal) > 0.0);
+    chosen.sort_by(|a, b| screening[*b].goal_improvement(goal).total_cmp(&screening[*a].goal_improvement(goal)));
     // Adjacent changes with identical effects, or of the same parameter, count as one finalist.
     chosen.dedup_by_key(|at| &screening[*at].effects);
     chosen.dedup_by_key(|at| changes[*at].0.edits.first().map(|(path, _)| path));
-    chosen.truncate(FINALISTS);
+    chosen.truncate(MAX_FINALISTS);
     let joint_level = 1.0 - (1.0 - LEVEL) / chosen.len().max(1) as f64;
     let (finals, stalls) = evaluate(&chosen, replicates..(1 + FINAL_FACTOR) * replicates, joint_level)?;
     let mut finalists: Vec<Reform> =
         finals.into_iter().zip(stalls).filter_map(|(one, stalls)| (!stalls).then_some(one)).collect();
     n_stalling += chosen.len() - finalists.len();
-    finalists.sort_by(|a, b| b.helps().cmp(&a.helps()).then(b.gain(goal).total_cmp(&a.gain(goal))));
+    finalists.sort_by(|a, b| b.helps().cmp(&a.helps()).then(b.goal_improvement(goal).total_cmp(&a.goal_improvement(goal))));
     Ok(Reforms { finalists, screening, n_stalling, runs_failed })
 }
 
-fn effect(metric: &Column, baseline: &Sample, variant: &Sample, level: f64) -> Option<RuleEffect> {
+fn paired_effect(metric: &Column, baseline: &Sample, variant: &Sample, level: f64) -> Option<RuleEffect> {
     let Paired { n, a, b, interval, .. } = baseline.difference(variant, &metric.id, metric.unit.kind(), level)?;
     let interval = interval.map(|interval| [interval.low, interval.high]);
     let is_significant = interval.is_some_and(|[low, high]| low > 0.0 || high < 0.0);

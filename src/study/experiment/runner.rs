@@ -6,7 +6,7 @@ use super::execution::{Conclusion, How, Progress, RowWriter, RunContext, RunRequ
 use super::stored;
 use crate::error::Error;
 use crate::export::{finish, sweep};
-use crate::folder::columns::columns_of_runs;
+use crate::folder::columns::run_columns_csv;
 use crate::folder::{
     Axes, Claim, Counts, Earlier, Finding, Folder, Manifest, Rows, add_parquet, forms, read_back, refuse_format,
     refuse_missing_raw, refuse_more, stages, write_parquet,
@@ -108,7 +108,7 @@ fn write_results(
     let how = request.how;
     manifest.write(folder.path())?;
     folder.write(SCENARIO, request.scenario.resolved.as_bytes())?;
-    folder.write("columns.csv", &columns_of_runs(request.scenario, &schedule.plan().columns, how.raw))?;
+    folder.write("columns.csv", &run_columns_csv(request.scenario, &schedule.plan().columns, how.raw))?;
     (watch.report)(Progress::There(rows.counts()));
     run_all(how.limit, &Earlier::none(), (rows, schedule), watch)?;
     if let Some(other) = other {

@@ -75,7 +75,7 @@ pub fn with_stored_columns(plan: &Plan, folder: &Path) -> Result<Option<Plan>, E
         }
     }
     let is_same = kept.is_empty() || kept.iter().copied().eq(0..plan.columns.len());
-    Ok((!is_same).then(|| with_columns(plan.clone(), &kept)))
+    Ok((!is_same).then(|| select_columns(plan.clone(), &kept)))
 }
 
 /// The plan that adds rows to a folder: see [`with_stored_columns`].
@@ -106,7 +106,7 @@ pub fn for_writing<'p>(plan: &'p Plan, folder: &Path, manifest: &Manifest) -> Re
 }
 
 /// The plan with only the columns of these numbers.
-fn with_columns(mut plan: Plan, kept: &[usize]) -> Plan {
+fn select_columns(mut plan: Plan, kept: &[usize]) -> Plan {
     let mut numbers = vec![None; plan.columns.len()];
     kept.iter().enumerate().for_each(|(new, old)| numbers[*old] = Some(new));
     for place in plan.points.iter_mut().flat_map(|point| &mut point.places) {

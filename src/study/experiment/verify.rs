@@ -86,7 +86,7 @@ pub fn verify(request: &VerifyRequest, stop: &AtomicBool) -> Result<Option<Verif
         Some(_) => Files::Changed,
     };
     let header = header(origin)?;
-    let (rows, sample) = sample(request)?;
+    let (rows, sample) = sample_rows(request)?;
     let (sample, names) = (&sample, &header);
     let worker = || {
         let mut again = Again::new(origin, names, stop);
@@ -110,7 +110,7 @@ pub fn header(origin: &Origin) -> Result<Vec<String>, Error> {
 }
 
 /// How many rows there are, and those to make again, in order: each has a key under the seed, and the smallest keys are taken.
-fn sample(request: &VerifyRequest) -> Result<(u64, Vec<RowCheck>), Error> {
+fn sample_rows(request: &VerifyRequest) -> Result<(u64, Vec<RowCheck>), Error> {
     let mut kept: BinaryHeap<(u64, RowCheck)> = BinaryHeap::new();
     let mut rows = 0;
     each_line(&request.origin.folder.join(RUNS), &mut |line, text| {
@@ -146,30 +146,30 @@ pub enum Agreement {
 
 /// Makes rows again and compares them.
 pub struct Again<'o> {
-    origin: &'o Origin,
-    names: &'o [String],
-    bench: Bench<'o>,
+    stored_inputs: &'o Origin,
+    column_names: &'o [String],
+    worker_cache: Bench<'o>,
 }
 
 impl<'o> Again<'o> {
     /// For one thread; `names` are those of the table's columns.
     pub fn new(origin: &'o Origin, names: &'o [String], stop: &'o AtomicBool) -> Again<'o> {
-        Again { origin, names, bench: Bench::new(&origin.plan, None, stop) }
+        Again { stored_inputs: origin, column_names: names, worker_cache: Bench::new(&origin.plan, None, stop) }
     }
 
     /// The point and the replicate of a row; `None` if the experiment has no such run.
     pub fn place(&self, row: &RowCheck) -> Option<(usize, u64)> {
         let cells = cells(&row.text);
-        Some((self.origin.place(cells.get(1)?)?, cells.get(2)?.parse::<u64>().ok()?))
+        Some((self.stored_inputs.place(cells.get(1)?)?, cells.get(2)?.parse::<u64>().ok()?))
     }
 
     /// Checks a row; `None` if its run was given up. A row that ran out of time is not run.
     pub fn check(&mut self, row: &RowCheck) -> Option<Agreement> {
-        if out_of_time(row) {
+        if has_timed_out(row) {
             return Some(Agreement::OutOfTime);
         }
         if self.place(row).is_none() {
-            return Some(Agreement::Differs(self.difference(row, 1, "a point and a replicate of the experiment")));
+            return Some(Agreement::Differs(self.column_difference(row, 1, "a point and a replicate of the experiment")));
         }
         self.make(row).map(|(_, found)| found)
     }
@@ -177,40 +177,40 @@ impl<'o> Again<'o> {
     /// Makes the run of a row again and compares; `None` if it was given up, or there is no such run.
     pub fn make(&mut self, row: &RowCheck) -> Option<(Run, Agreement)> {
         let (place, replicate) = self.place(row)?;
-        let run = self.bench.run(Job { point: u32::try_from(place).ok()?, replicate: u32::try_from(replicate).ok()? })?;
-        let line = self.origin.layout.row(&run);
-        let found = if out_of_time(row) { Agreement::OutOfTime } else { self.compare(row, line.trim_end_matches('\n')) };
+        let run = self.worker_cache.run(Job { point: u32::try_from(place).ok()?, replicate: u32::try_from(replicate).ok()? })?;
+        let line = self.stored_inputs.layout.row(&run);
+        let found = if has_timed_out(row) { Agreement::OutOfTime } else { self.compare_row(row, line.trim_end_matches('\n')) };
         Some((run, found))
     }
 
-    fn compare(&self, row: &RowCheck, line: &str) -> Agreement {
+    fn compare_row(&self, row: &RowCheck, line: &str) -> Agreement {
         if row.text == line {
             return Agreement::Same;
         }
         let written = cells(&row.text);
-        let made: BTreeMap<String, String> = cells(&self.origin.layout.header).into_iter().zip(cells(line)).collect();
+        let made: BTreeMap<String, String> = cells(&self.stored_inputs.layout.header).into_iter().zip(cells(line)).collect();
         // Another model has other run and point ids.
-        let first = if self.origin.same_version() { 0 } else { 2 };
-        let expected = |column: usize| match self.names.get(column) {
+        let first = if self.stored_inputs.same_version() { 0 } else { 2 };
+        let expected = |column: usize| match self.column_names.get(column) {
             // A metric of a newer version cannot be compared.
             Some(name) => made.get(name).map(String::as_str),
             None => Some("no such column"),
         };
         let differs = |column: usize| {
             let expected = expected(column).filter(|expected| written.get(column).map(String::as_str) != Some(expected))?;
-            Some(Agreement::Differs(self.difference(row, column, expected)))
+            Some(Agreement::Differs(self.column_difference(row, column, expected)))
         };
-        (first..written.len().max(self.names.len())).find_map(differs).unwrap_or(Agreement::Same)
+        (first..written.len().max(self.column_names.len())).find_map(differs).unwrap_or(Agreement::Same)
     }
 
-    fn difference(&self, row: &RowCheck, column: usize, expected: &str) -> Difference {
+    fn column_difference(&self, row: &RowCheck, column: usize, expected: &str) -> Difference {
         let written = cells(&row.text);
         let cell = |at: usize| written.get(at).cloned().unwrap_or_default();
-        let name = self.names.get(column).cloned().unwrap_or_else(|| format!("column {}", column + 1));
+        let name = self.column_names.get(column).cloned().unwrap_or_else(|| format!("column {}", column + 1));
         Difference { run_id: cell(0), line: row.line, column: name, found: cell(column), expected: expected.to_owned() }
     }
 }
 
-fn out_of_time(row: &RowCheck) -> bool {
+fn has_timed_out(row: &RowCheck) -> bool {
     cells(&row.text).get(3).is_some_and(|status| status == Status::TimedOut.word())
 }

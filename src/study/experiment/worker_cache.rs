@@ -8,44 +8,44 @@ use std::time::Duration;
 
 /// Points whose buffers a thread keeps, and how much memory they may take together, bytes.
 const MAX_WORKERS: usize = 64;
-const MAX_BYTES: f64 = 100e6;
+const MAX_CACHE_BYTES: f64 = 100e6;
 
 /// A worker for each point that the thread met lately.
 pub struct Bench<'p> {
     plan: &'p Plan,
     stop: &'p AtomicBool,
-    limit: Option<Duration>,
-    workers: BTreeMap<u32, Worker<'p>>,
+    run_time_limit: Option<Duration>,
+    workers_by_point: BTreeMap<u32, Worker<'p>>,
     /// Bytes that their buffers take, about.
-    taken: f64,
+    used_bytes: f64,
 }
 
 impl<'p> Bench<'p> {
     /// A bench that gives the run at hand up when `stop` turns true, and each that takes longer than `limit`.
     pub fn new(plan: &'p Plan, limit: Option<Duration>, stop: &'p AtomicBool) -> Bench<'p> {
-        Bench { plan, stop, limit, workers: BTreeMap::new(), taken: 0.0 }
+        Bench { plan, stop, run_time_limit: limit, workers_by_point: BTreeMap::new(), used_bytes: 0.0 }
     }
 
     /// Bytes that a thread takes for the points of a plan, about.
     pub fn bytes(plan: &Plan) -> f64 {
-        let all: f64 = plan.points.iter().map(bytes).sum();
-        plan.points.iter().map(bytes).fold(all.min(MAX_BYTES), f64::max)
+        let all: f64 = plan.points.iter().map(estimated_buffer_bytes).sum();
+        plan.points.iter().map(estimated_buffer_bytes).fold(all.min(MAX_CACHE_BYTES), f64::max)
     }
 
     /// Runs a job; `None` if it was given up.
     pub fn run(&mut self, job: Job) -> Option<Run> {
         let number = job.point as usize;
         let point = &self.plan.points[number];
-        if !self.workers.contains_key(&job.point) {
-            let bytes = bytes(point);
-            if self.workers.len() >= MAX_WORKERS || self.taken + bytes > MAX_BYTES {
-                self.workers.clear();
-                self.taken = 0.0;
+        if !self.workers_by_point.contains_key(&job.point) {
+            let bytes = estimated_buffer_bytes(point);
+            if self.workers_by_point.len() >= MAX_WORKERS || self.used_bytes + bytes > MAX_CACHE_BYTES {
+                self.workers_by_point.clear();
+                self.used_bytes = 0.0;
             }
-            self.taken += bytes;
+            self.used_bytes += bytes;
         }
-        let new = || worker(self.plan, number, self.stop).with_limit(self.limit);
-        let worker = self.workers.entry(job.point).or_insert_with(new);
+        let new = || worker(self.plan, number, self.stop).with_limit(self.run_time_limit);
+        let worker = self.workers_by_point.entry(job.point).or_insert_with(new);
         let run = worker.run(u64::from(job.replicate))?;
         let mut metrics = vec![None; self.plan.columns.len()];
         for (place, value) in point.places.iter().zip(run.metrics) {
@@ -58,7 +58,7 @@ impl<'p> Bench<'p> {
 }
 
 /// Bytes that the buffers of a point take, about; one that is too large is never run.
-fn bytes(point: &Point) -> f64 {
+fn estimated_buffer_bytes(point: &Point) -> f64 {
     if point.scenario.too_large.is_some() { 0.0 } else { point.scenario.demand.bytes() }
 }
 

@@ -12,8 +12,8 @@ use folkmoot_base::stats::Paired;
 pub fn summary(tables: &Tables, settings: &Settings, answers: &[Answer]) -> Vec<u8> {
     let has_points = !settings.by.is_empty();
     let point = has_points.then(|| "point".to_owned()).into_iter();
-    let header = point.chain(axis_paths(tables, settings)).chain(column_names(OF_SUMMARY));
-    let rows = setting_answer_pairs(settings, answers).map(|(setting, answer)| {
+    let header = point.chain(axis_column_names(tables, settings)).chain(column_names(OF_SUMMARY));
+    let rows = setting_metric_pairs(settings, answers).map(|(setting, answer)| {
         let point = has_points.then(|| tables.points[settings.first[setting]].id.clone()).into_iter();
         point.chain(summary_cells(tables, settings, setting, answer)).collect()
     });
@@ -22,8 +22,8 @@ pub fn summary(tables: &Tables, settings: &Settings, answers: &[Answer]) -> Vec<
 
 /// `settings.csv`: a row per setting of the levers and metric, over all worlds.
 pub fn settings(tables: &Tables, settings: &Settings, answers: &[Answer]) -> Vec<u8> {
-    let header = axis_paths(tables, settings).chain(column_names(OF_SUMMARY)).chain(column_names(OF_WORST));
-    let rows = setting_answer_pairs(settings, answers).map(|(setting, answer)| {
+    let header = axis_column_names(tables, settings).chain(column_names(OF_SUMMARY)).chain(column_names(OF_WORST));
+    let rows = setting_metric_pairs(settings, answers).map(|(setting, answer)| {
         let worst = answer.worlds.get(setting).copied().flatten();
         let worst = [worst.map(|worst| worst.mean), worst.map(|worst| worst.regret)];
         summary_cells(tables, settings, setting, answer).chain(worst.map(cell)).collect()
@@ -33,13 +33,13 @@ pub fn settings(tables: &Tables, settings: &Settings, answers: &[Answer]) -> Vec
 
 /// `contrasts.csv`: a row per setting but the baseline and metric.
 pub fn contrasts(tables: &Tables, settings: &Settings, answers: &[Answer], baseline: usize) -> Vec<u8> {
-    let header = axis_paths(tables, settings).chain(column_names(OF_CONTRASTS));
+    let header = axis_column_names(tables, settings).chain(column_names(OF_CONTRASTS));
     let base = settings.words(tables, baseline);
-    let rows = setting_answer_pairs(settings, answers).filter_map(|(setting, answer)| {
+    let rows = setting_metric_pairs(settings, answers).filter_map(|(setting, answer)| {
         let (contrast, measure) = (answer.contrasts[setting]?, &tables.metrics[answer.metric]);
         let mut row = settings.cells[setting].clone();
         row.extend([base.clone(), measure.id.clone(), measure.unit.map_or("", unit).to_owned()]);
-        let [difference, probable] = paired(contrast.paired, contrast.p_holm);
+        let [difference, probable] = paired_difference_cells(contrast.paired, contrast.p_holm);
         row.extend(difference.into_iter().chain(probable));
         row.push(answer.sights[setting].standing().unwrap_or_default().to_owned());
         row.push(answer.near.get(setting).map_or("", |near| if *near { "yes" } else { "no" }).to_owned());
@@ -49,12 +49,12 @@ pub fn contrasts(tables: &Tables, settings: &Settings, answers: &[Answer], basel
 }
 
 /// Every metric at every setting.
-fn setting_answer_pairs<'a>(settings: &Settings, answers: &'a [Answer]) -> impl Iterator<Item = (usize, &'a Answer)> {
+fn setting_metric_pairs<'a>(settings: &Settings, answers: &'a [Answer]) -> impl Iterator<Item = (usize, &'a Answer)> {
     (0..settings.len()).flat_map(move |setting| answers.iter().map(move |answer| (setting, answer)))
 }
 
 /// Names of the columns that tell settings apart.
-fn axis_paths(tables: &Tables, settings: &Settings) -> impl Iterator<Item = String> {
+fn axis_column_names(tables: &Tables, settings: &Settings) -> impl Iterator<Item = String> {
     settings.by.iter().map(move |&axis| tables.axes[axis].path.clone())
 }
 
@@ -66,7 +66,7 @@ fn summary_cells(tables: &Tables, settings: &Settings, setting: usize, answer: &
 }
 
 /// What a difference says: pairs, both means, the difference and its interval; then how much the common dice help, and p values.
-pub(crate) fn paired(paired: Option<Paired>, p_holm: Option<f64>) -> [Vec<String>; 2] {
+pub(crate) fn paired_difference_cells(paired: Option<Paired>, p_holm: Option<f64>) -> [Vec<String>; 2] {
     let of = |value: fn(&Paired) -> Option<f64>| cell(paired.as_ref().and_then(value));
     let n = paired.map_or(0, |paired| paired.n).to_string();
     let means = [of(|paired| Some(paired.a)), of(|paired| Some(paired.b)), of(|paired| Some(paired.difference))];

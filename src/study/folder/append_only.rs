@@ -12,7 +12,7 @@ pub struct AppendOnlyFile {
     pub path: PathBuf,
     file: File,
     /// Bytes that are whole.
-    length: u64,
+    complete_length: u64,
 }
 
 impl AppendOnlyFile {
@@ -22,7 +22,7 @@ impl AppendOnlyFile {
     /// When the disk refuses.
     pub fn open(path: PathBuf) -> Result<AppendOnlyFile, Error> {
         let file = atomic_write::open(&path)?;
-        Ok(AppendOnlyFile { path, file, length: 0 })
+        Ok(AppendOnlyFile { path, file, complete_length: 0 })
     }
 
     /// Writes a piece that is whole by itself: all of it, or nothing if the disk refuses. Unbuffered: what a crash can lose is the
@@ -33,10 +33,10 @@ impl AppendOnlyFile {
     pub fn add(&mut self, bytes: &[u8]) -> Result<(), Error> {
         if let Err(error) = self.file.write_all(bytes) {
             // The first error is the one to tell.
-            let _ = self.truncate_to(self.length);
+            let _ = self.truncate_to(self.complete_length);
             return Err(Error::io("write", &self.path)(error));
         }
-        self.length += bytes.len() as u64;
+        self.complete_length += bytes.len() as u64;
         Ok(())
     }
 
@@ -61,7 +61,7 @@ impl AppendOnlyFile {
     /// When the disk refuses.
     pub fn truncate_to(&mut self, length: u64) -> Result<(), Error> {
         let cut = self.file.set_len(length).and_then(|()| self.file.seek(SeekFrom::Start(length)));
-        self.length = cut.map_err(Error::io("shorten", &self.path))?;
+        self.complete_length = cut.map_err(Error::io("shorten", &self.path))?;
         Ok(())
     }
 }

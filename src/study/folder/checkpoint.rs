@@ -27,7 +27,7 @@ pub struct Checkpoint<T> {
     path: PathBuf,
     file: File,
     _lock: Lock,
-    steps: PhantomData<T>,
+    step_type: PhantomData<T>,
 }
 
 impl<T: Serialize + DeserializeOwned> Checkpoint<T> {
@@ -42,7 +42,7 @@ impl<T: Serialize + DeserializeOwned> Checkpoint<T> {
         // Not the lock of the folder, which is taken to deliver the results while the checkpoint is still open.
         let _lock = Lock::take(folder, &format!(".{}.lock.tmp", subject.file.trim_start_matches('.')), 0)?;
         let file = atomic_write::open(&path)?;
-        let mut kept = Checkpoint { path, file, _lock, steps: PhantomData };
+        let mut kept = Checkpoint { path, file, _lock, step_type: PhantomData };
         let (steps, whole) = if resume { kept.read_steps(subject, fits)? } else { (Vec::new(), 0) };
         let cut = kept.file.set_len(whole).and_then(|()| kept.file.seek(SeekFrom::Start(whole)));
         cut.map_err(Error::io("shorten", &kept.path))?;

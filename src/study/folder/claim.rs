@@ -48,13 +48,13 @@ pub struct Folder {
     path: PathBuf,
     _lock: Lock,
     /// Results to be replaced.
-    before: Option<Manifest>,
+    previous_manifest: Option<Manifest>,
     /// Hashes that are known already, by file.
-    hashes: Mutex<Hashes>,
+    file_hashes: Mutex<Hashes>,
 }
 
 /// The file that is locked.
-const LOCK: &str = ".lock";
+const LOCK_FILE: &str = ".lock";
 
 /// Where the parts of a cluster job have folders of their own.
 pub const SHARDS: &str = "shards";
@@ -70,7 +70,7 @@ impl Folder {
     pub fn claim(path: &Path, mode: Mode, identity: &Identity, replicates: u64) -> Result<Claim, Error> {
         let (folder, manifest) = Folder::open(path, mode)?;
         let Some(manifest) = manifest else { return Ok(Claim::Start(folder)) };
-        refuse_mismatched_results(path, &manifest, identity, replicates)?;
+        ensure_results_match(path, &manifest, identity, replicates)?;
         if manifest.status == State::Complete && manifest.runs.total() == replicates && !manifest.is_to_go_on() {
             folder.refuse_changed(!manifest.changed(path, &[RUNS, STAGES, SUMMARY, WITHOUT])?.is_empty())?;
             return Ok(Claim::Done(folder, manifest));
@@ -89,25 +89,30 @@ impl Folder {
     /// When it holds results and the mode is [`Mode::Fresh`], when it holds anything else, when another process holds it, and
     /// when the disk refuses.
     pub fn open(path: &Path, mode: Mode) -> Result<(Folder, Option<Manifest>), Error> {
-        refuse_foreign_contents(path)?;
+        ensure_no_foreign_files(path)?;
         fs::create_dir_all(path).map_err(Error::io("make the folder", path))?;
-        let mut folder = Folder::acquire(path, 0)?;
+        let mut folder = Folder::lock_with_retries(path, 0)?;
         // Another process may have come and gone before the lock.
-        refuse_foreign_contents(path)?;
+        ensure_no_foreign_files(path)?;
         let Some(manifest) = Manifest::read(path)? else { return Ok((folder, None)) };
         match mode {
             Mode::Fresh => Err(existing_results_error(path, &manifest)),
             Mode::Resume => Ok((folder, Some(manifest))),
             Mode::Force => {
-                folder.before = Some(manifest);
+                folder.previous_manifest = Some(manifest);
                 Ok((folder, None))
             }
         }
     }
 
     /// The folder as soon as nobody else holds it, asked for so many times more.
-    pub(super) fn acquire(path: &Path, patience: u32) -> Result<Folder, Error> {
-        Ok(Folder { _lock: Lock::take(path, LOCK, patience)?, path: path.to_owned(), before: None, hashes: Mutex::default() })
+    pub(super) fn lock_with_retries(path: &Path, patience: u32) -> Result<Folder, Error> {
+        Ok(Folder {
+            _lock: Lock::take(path, LOCK_FILE, patience)?,
+            path: path.to_owned(),
+            previous_manifest: None,
+            file_hashes: Mutex::default(),
+        })
     }
 
     /// Begins new results: writes down what they are made of and that they are ours, and then removes what there was. Files of
@@ -149,7 +154,7 @@ impl Folder {
     fn is_replaceable(&self, name: &str) -> bool {
         let is_there = fs::symlink_metadata(self.path.join(name)).is_ok();
         let is_ours = |before: &Manifest| BOOKKEEPING_FILES.contains(&name) || before.owns_file(&self.path, name);
-        !is_there || self.before.as_ref().is_none_or(is_ours)
+        !is_there || self.previous_manifest.as_ref().is_none_or(is_ours)
     }
 
     /// Replaces a file of the folder.
@@ -189,7 +194,7 @@ impl Folder {
     /// # Errors
     /// When a file cannot be read.
     pub fn hashes(&self, of_sweep: bool) -> Result<Hashes, Error> {
-        let known = self.hashes.lock().unwrap_or_else(PoisonError::into_inner);
+        let known = self.file_hashes.lock().unwrap_or_else(PoisonError::into_inner);
         owned_files::hashes(&self.path, owned_files::result_files(of_sweep), &known)
     }
 
@@ -200,7 +205,7 @@ impl Folder {
     pub fn hash_runs(&self) -> Result<(), Error> {
         let path = self.path.join(RUNS);
         let hash = identity::sha256_of(&path).map_err(Error::io("read", &path))?;
-        self.hashes.lock().unwrap_or_else(PoisonError::into_inner).insert(RUNS.to_owned(), hash);
+        self.file_hashes.lock().unwrap_or_else(PoisonError::into_inner).insert(RUNS.to_owned(), hash);
         Ok(())
     }
 
@@ -253,7 +258,7 @@ impl Manifest {
 }
 
 /// Refuses what is no folder, and a folder with files but without a manifest of ours.
-fn refuse_foreign_contents(path: &Path) -> Result<(), Error> {
+fn ensure_no_foreign_files(path: &Path) -> Result<(), Error> {
     if !path.exists() {
         return Ok(());
     }
@@ -268,7 +273,7 @@ fn refuse_foreign_contents(path: &Path) -> Result<(), Error> {
         names.push(entry.file_name().to_string_lossy().into_owned());
     }
     names.sort();
-    let strange = names.iter().find(|name| ![LOCK, SHARDS].contains(&name.as_str()) && !atomic_write::is_temporary(name));
+    let strange = names.iter().find(|name| ![LOCK_FILE, SHARDS].contains(&name.as_str()) && !atomic_write::is_temporary(name));
     match strange {
         Some(name) if Manifest::read(path)?.is_none() => {
             Err(refusal(path, format!("`{name}` and no Folkmoot manifest"), expected, hint))
@@ -292,9 +297,9 @@ fn existing_results_error(path: &Path, manifest: &Manifest) -> Error {
 }
 
 /// Refuses to go on with what is not a beginning of the results asked for.
-fn refuse_mismatched_results(path: &Path, manifest: &Manifest, identity: &Identity, replicates: u64) -> Result<(), Error> {
+fn ensure_results_match(path: &Path, manifest: &Manifest, identity: &Identity, replicates: u64) -> Result<(), Error> {
     if !manifest.is_current_model() {
-        return Err(manifest.cannot_resume(path));
+        return Err(manifest.model_mismatch_error(path));
     }
     let elsewhere = "`--force` replaces the results, `--out DIR` writes elsewhere";
     if manifest.scenario_hash != identity.scenario {

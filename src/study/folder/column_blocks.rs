@@ -28,9 +28,9 @@ const MIN_BLOCK_ROWS: usize = 64;
 pub struct Blocks {
     file: AppendOnlyFile,
     /// Fields of a row: what it belongs to, and its values.
-    fields: usize,
+    n_fields: usize,
     /// Rows of a block.
-    rows: usize,
+    rows_per_block: usize,
     /// Where each block ends.
     ends: Vec<u64>,
 }
@@ -41,13 +41,13 @@ impl Blocks {
     /// # Errors
     /// When the disk refuses.
     pub fn open(path: PathBuf, n_values: usize) -> Result<Blocks, Error> {
-        let fields = KEY_FIELDS + n_values;
-        Ok(Blocks { file: AppendOnlyFile::open(path)?, fields, rows: rows(fields), ends: Vec::new() })
+        let n_fields = KEY_FIELDS + n_values;
+        Ok(Blocks { file: AppendOnlyFile::open(path)?, n_fields, rows_per_block: rows(n_fields), ends: Vec::new() })
     }
 
     /// Rows of a block.
     pub fn rows(&self) -> usize {
-        self.rows
+        self.rows_per_block
     }
 
     /// Blocks so far.
@@ -62,7 +62,7 @@ impl Blocks {
     pub fn push(&mut self, block: &[u8]) -> Result<(), Error> {
         if self.ends.is_empty() {
             self.file.truncate_to(0)?;
-            self.file.add(&journal::header(self.fields - KEY_FIELDS))?;
+            self.file.add(&journal::header(self.n_fields - KEY_FIELDS))?;
         }
         self.file.add(block)?;
         self.ends.push(self.block_offset(self.n_blocks()) + block.len() as u64);
@@ -77,15 +77,15 @@ impl Blocks {
     pub fn read_next(&mut self) -> io::Result<Option<Vec<u64>>> {
         let mut file = File::open(&self.file.path)?;
         let mut head = [0; HEADER_LEN as usize];
-        if !journal::read_exact_or_eof(&mut file, &mut head)? || head != journal::header(self.fields - KEY_FIELDS) {
+        if !journal::read_exact_or_eof(&mut file, &mut head)? || head != journal::header(self.n_fields - KEY_FIELDS) {
             return Ok(None);
         }
         let start = self.block_offset(self.n_blocks());
         file.seek(SeekFrom::Start(start))?;
         let mut first = [0; 8];
-        let most = (2 + self.fields * (2 + self.rows)) as u64;
+        let most = (2 + self.n_fields * (2 + self.rows_per_block)) as u64;
         let length = if journal::read_exact_or_eof(&mut file, &mut first)? { u64::from_le_bytes(first) } else { 0 };
-        if length < 2 + 2 * self.fields as u64 || length > most {
+        if length < 2 + 2 * self.n_fields as u64 || length > most {
             return Ok(None);
         }
         let mut bytes = vec![0; 8 * (length as usize - 1)];
@@ -94,10 +94,10 @@ impl Blocks {
         }
         let words: Vec<u64> = std::iter::once(length).chain(journal::decode_words(&bytes)).collect();
         let Some(body) = journal::verify_checksum(&words) else { return Ok(None) };
-        let mut rows = vec![0; self.rows * self.fields];
-        for (field, [place, value]) in body[1..].as_chunks::<2>().0[..self.fields].iter().enumerate() {
-            for row in 0..self.rows {
-                rows[row * self.fields + field] = if *place == 0 { *value } else { body[*place as usize + row] };
+        let mut rows = vec![0; self.rows_per_block * self.n_fields];
+        for (field, [place, value]) in body[1..].as_chunks::<2>().0[..self.n_fields].iter().enumerate() {
+            for row in 0..self.rows_per_block {
+                rows[row * self.n_fields + field] = if *place == 0 { *value } else { body[*place as usize + row] };
             }
         }
         self.ends.push(start + 8 * length);
@@ -130,15 +130,15 @@ impl Blocks {
             let (places, _) = words.as_chunks::<2>();
             let laid = places.iter().map(|[place, _]| *place).filter(|place| *place > 0);
             if let (Some(first), Some(last)) = (laid.clone().min(), laid.max()) {
-                bytes.resize(8 * ((last - first) as usize + self.rows), 0);
+                bytes.resize(8 * ((last - first) as usize + self.rows_per_block), 0);
                 self.file.read_at(start + 8 * first, &mut bytes)?;
             }
-            let mut laid = bytes.chunks_exact(8 * self.rows);
+            let mut laid = bytes.chunks_exact(8 * self.rows_per_block);
             for ([place, value], values) in places.iter().zip(values.iter_mut()) {
                 let column = if *place > 0 { laid.next() } else { None };
                 match column {
                     Some(column) => values.extend(journal::decode_words(column).map(f64::from_bits)),
-                    None => values.resize(values.len() + self.rows, f64::from_bits(*value)),
+                    None => values.resize(values.len() + self.rows_per_block, f64::from_bits(*value)),
                 }
             }
         }
@@ -193,7 +193,7 @@ mod tests {
     /// Rows of which the first value is always the same.
     fn rows(blocks: &Blocks, from: u64) -> Vec<u64> {
         let word = |at: u64| if at % 5 == 3 { f64::NAN } else { (from + at) as f64 };
-        (0..(blocks.rows * blocks.fields) as u64).map(word).map(f64::to_bits).collect()
+        (0..(blocks.rows_per_block * blocks.n_fields) as u64).map(word).map(f64::to_bits).collect()
     }
 
     #[test]

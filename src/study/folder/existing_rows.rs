@@ -10,9 +10,9 @@ use std::path::{Path, PathBuf};
 
 /// Rows found in a file, by the hash of their run.
 pub struct Earlier {
-    file: Option<PathBuf>,
+    path: Option<PathBuf>,
     /// Hash of a run and place of its line; sorted.
-    lines: Vec<(u64, u64)>,
+    offsets_by_run_hash: Vec<(u64, u64)>,
 }
 
 impl Earlier {
@@ -21,7 +21,7 @@ impl Earlier {
     /// # Errors
     /// When the file cannot be read or has other columns.
     pub fn find(path: PathBuf, header: &str) -> Result<Earlier, Error> {
-        let mut lines = Vec::new();
+        let mut offsets_by_run_hash = Vec::new();
         let mut reader = BufReader::new(File::open(&path).map_err(Error::io("read", &path))?);
         let mut line = String::new();
         let mut place = reader.read_line(&mut line).map_err(Error::io("read", &path))? as u64;
@@ -34,21 +34,21 @@ impl Earlier {
             let length = reader.read_line(&mut line).map_err(Error::io("read", &path))? as u64;
             // A line without an end was being written.
             let Some(hash) = line.get(..16).filter(|_| line.ends_with('\n')).and_then(parse_run_id) else { break };
-            lines.push((hash, place));
+            offsets_by_run_hash.push((hash, place));
             place += length;
         }
-        lines.sort_unstable();
-        Ok(Earlier { file: Some(path), lines })
+        offsets_by_run_hash.sort_unstable();
+        Ok(Earlier { path: Some(path), offsets_by_run_hash })
     }
 
     /// No rows at all.
     pub fn none() -> Earlier {
-        Earlier { file: None, lines: Vec::new() }
+        Earlier { path: None, offsets_by_run_hash: Vec::new() }
     }
 
     /// A reader for one thread, of rows of this shape.
     pub fn reader<'e>(&'e self, layout: &'e Layout) -> Lookup<'e> {
-        Lookup { earlier: self, layout, open: None, line: String::new() }
+        Lookup { existing_rows: self, row_layout: layout, reader: None, line_buffer: String::new() }
     }
 
     /// Copies the rows of a folder to where they are looked for while it is extended, beside those that lie there already because
@@ -66,7 +66,7 @@ impl Earlier {
         atomic_write::replace_with(&place, |file| {
             let mut out = BufWriter::new(file);
             let write = || Error::io("write", &place);
-            match &before.file {
+            match &before.path {
                 Some(old) => File::open(old).and_then(|mut old| std::io::copy(&mut old, &mut out)).map(drop),
                 None => out.write_all(line.as_bytes()),
             }
@@ -90,8 +90,8 @@ impl Earlier {
     }
 
     fn line_offset(&self, wanted: u64) -> Option<u64> {
-        let at = self.lines.partition_point(|(hash, _)| *hash < wanted);
-        self.lines.get(at).filter(|(hash, _)| *hash == wanted).map(|(_, place)| *place)
+        let at = self.offsets_by_run_hash.partition_point(|(hash, _)| *hash < wanted);
+        self.offsets_by_run_hash.get(at).filter(|(hash, _)| *hash == wanted).map(|(_, place)| *place)
     }
 }
 
@@ -104,31 +104,31 @@ fn parse_run_id(id: &str) -> Option<u64> {
 
 /// Reads rows back.
 pub struct Lookup<'e> {
-    earlier: &'e Earlier,
-    layout: &'e Layout,
-    open: Option<BufReader<File>>,
-    line: String,
+    existing_rows: &'e Earlier,
+    row_layout: &'e Layout,
+    reader: Option<BufReader<File>>,
+    line_buffer: String,
 }
 
 impl Lookup<'_> {
     /// The run of a replicate at a point of this number and identity; `None` if it is not there or no longer reads as a run.
     pub fn run(&mut self, number: usize, point: &str, replicate: u64) -> Option<Run> {
-        if self.earlier.lines.is_empty() {
+        if self.existing_rows.offsets_by_run_hash.is_empty() {
             return None;
         }
         let id = run_id(point, replicate);
-        let place = self.earlier.line_offset(parse_run_id(&id)?)?;
-        if self.open.is_none() {
-            self.open = File::open(self.earlier.file.as_ref()?).ok().map(BufReader::new);
+        let place = self.existing_rows.line_offset(parse_run_id(&id)?)?;
+        if self.reader.is_none() {
+            self.reader = File::open(self.existing_rows.path.as_ref()?).ok().map(BufReader::new);
         }
-        let reader = self.open.as_mut()?;
+        let reader = self.reader.as_mut()?;
         reader.seek(SeekFrom::Start(place)).ok()?;
-        self.line.clear();
-        reader.read_line(&mut self.line).ok()?;
-        let (row, _) = self.line.trim_end().rsplit_once(CHECKSUM_SEPARATOR).filter(|(row, found)| *found == seal(row))?;
+        self.line_buffer.clear();
+        reader.read_line(&mut self.line_buffer).ok()?;
+        let (row, _) = self.line_buffer.trim_end().rsplit_once(CHECKSUM_SEPARATOR).filter(|(row, found)| *found == seal(row))?;
         let mut fields = Vec::new();
-        self.layout.read(row, number, replicate, &mut fields)?;
+        self.row_layout.read(row, number, replicate, &mut fields)?;
         // What ran out of time may do better now.
-        journal::decode_run(&fields, self.layout.n_metrics).filter(|run| run.status != Status::TimedOut)
+        journal::decode_run(&fields, self.row_layout.n_metrics).filter(|run| run.status != Status::TimedOut)
     }
 }

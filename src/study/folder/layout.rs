@@ -153,7 +153,7 @@ impl Layout {
 
     /// The first cells of the row of a run, with a comma after each.
     pub(super) fn row_prefix(&self, point: &str, replicate: u64) -> String {
-        format!("{},{point},{replicate},", identity::run_id_in(&self.model_version, point, replicate))
+        format!("{},{point},{replicate},", identity::run_id_for_version(&self.model_version, point, replicate))
     }
 }
 

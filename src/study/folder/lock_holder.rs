@@ -25,7 +25,7 @@ impl Holder {
     pub fn this_process(has_lease: bool) -> Holder {
         let pid = std::process::id();
         let host = fs::read_to_string("/proc/sys/kernel/hostname").unwrap_or_default().trim().to_owned();
-        let (machine, started) = machine_identity().zip(start_time(pid)).unwrap_or_default();
+        let (machine, started) = machine_identity().zip(process_start_time(pid)).unwrap_or_default();
         Holder { has_lease, host, machine, pid, started, renewals: 0 }
     }
 
@@ -41,7 +41,7 @@ impl Holder {
 
     /// Returns whether the process exists; `None` if it cannot be seen from here.
     pub fn is_alive(&self) -> Option<bool> {
-        (machine_identity()? == self.machine).then(|| start_time(self.pid).is_some_and(|started| started == self.started))
+        (machine_identity()? == self.machine).then(|| process_start_time(self.pid).is_some_and(|started| started == self.started))
     }
 }
 
@@ -60,7 +60,7 @@ fn machine_identity() -> Option<String> {
 }
 
 /// Returns field 22 of `/proc/PID/stat`; `None` for a process that has ended, even if its parent has not yet waited for it.
-fn start_time(pid: u32) -> Option<String> {
+fn process_start_time(pid: u32) -> Option<String> {
     let stat = fs::read_to_string(format!("/proc/{pid}/stat")).ok()?;
     // Field 2 is the program's name in parentheses, and may contain anything.
     let mut fields = stat.rsplit_once(')')?.1.split_whitespace();

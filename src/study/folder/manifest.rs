@@ -25,7 +25,7 @@ pub const FORMAT_VERSION: u32 = 2;
 pub(super) const UNKNOWN: &str = "unknown";
 
 /// Who says so in a manifest of ours.
-const MADE_BY: &str = "folkmoot";
+const PROGRAM_NAME: &str = "folkmoot";
 
 /// The largest integer that every JSON reader keeps exact.
 const MAX_SAFE_INTEGER: u64 = 1 << 53;
@@ -161,7 +161,7 @@ pub struct Manifest {
     /// Machine that the program was built for.
     pub target: String,
     /// Root of all randomness; text where a float would not hold it.
-    #[serde(serialize_with = "exact", deserialize_with = "number_or_text")]
+    #[serde(serialize_with = "exact", deserialize_with = "deserialize_lenient_u64")]
     pub seed: u64,
     /// Replicates asked for; of a sweep, of each point at most.
     pub replicates: u64,
@@ -190,7 +190,7 @@ impl Manifest {
     pub fn new(scenario: &Scenario, identity: &Identity, command: &str, replicates: u64) -> Manifest {
         let Build { commit, rustc, target } = BUILD.get().unwrap_or(&Build { commit: UNKNOWN, rustc: UNKNOWN, target: UNKNOWN });
         Manifest {
-            made_by: MADE_BY.to_owned(),
+            made_by: PROGRAM_NAME.to_owned(),
             status: State::Running,
             name: scenario.name.clone(),
             command: command.to_owned(),
@@ -249,8 +249,8 @@ impl Manifest {
             read => read.map_err(Error::io("read", &path))?,
         };
         match serde_json::from_slice::<serde_json::Value>(&text) {
-            Ok(value) if value["made_by"] != MADE_BY => return Ok(None),
-            Ok(value) => ensure_readable(&path, &value)?,
+            Ok(value) if value["made_by"] != PROGRAM_NAME => return Ok(None),
+            Ok(value) => ensure_supported_format(&path, &value)?,
             Err(_) => {}
         }
         let found = match serde_json::from_slice::<Manifest>(&text) {
@@ -336,7 +336,7 @@ impl Manifest {
 }
 
 /// Rejects the manifest of a format newer than this build's, whatever else it contains.
-fn ensure_readable(path: &Path, manifest: &serde_json::Value) -> Result<(), Error> {
+fn ensure_supported_format(path: &Path, manifest: &serde_json::Value) -> Result<(), Error> {
     let Some(format) = manifest["format_version"].as_u64().filter(|format| *format > u64::from(FORMAT_VERSION)) else {
         return Ok(());
     };
@@ -349,7 +349,7 @@ pub fn exact<S: Serializer>(value: &u64, serializer: S) -> Result<S::Ok, S::Erro
     if *value <= MAX_SAFE_INTEGER { serializer.serialize_u64(*value) } else { serializer.serialize_str(&value.to_string()) }
 }
 
-fn number_or_text<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<u64, D::Error> {
+fn deserialize_lenient_u64<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<u64, D::Error> {
     let value = serde_json::Value::deserialize(deserializer)?;
     let number = value.as_u64().or_else(|| value.as_str().and_then(|text| text.parse().ok()));
     number.ok_or_else(|| serde::de::Error::custom("expected a seed"))

@@ -55,10 +55,10 @@ pub fn is_known_file(name: &str) -> bool {
 
 /// Files that a sweep may consist of, or runs of one scenario.
 pub fn result_files(of_sweep: bool) -> impl Iterator<Item = &'static str> {
-    const SWEEP_STEMS: [&str; 4] = ["design", "experiment", "plots/levers", "points"];
+    const SWEEP_FILE_STEMS: [&str; 4] = ["design", "experiment", "plots/levers", "points"];
     RESULT_FILES.iter().map(String::as_str).filter(move |name| {
         let stem = name.split('.').next().unwrap_or_default();
-        let is_of_sweep = SWEEP_STEMS.contains(&stem);
+        let is_of_sweep = SWEEP_FILE_STEMS.contains(&stem);
         if of_sweep { is_of_sweep || !(name.starts_with("plots/") || OF_ONE_SCENARIO.contains(&stem)) } else { !is_of_sweep }
     })
 }

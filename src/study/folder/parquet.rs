@@ -38,8 +38,9 @@ pub fn write(from: &Path, axes: &Axes, file: &mut File) -> Result<(), Error> {
     let failed = |error: io::Error| Error::io("write as Parquet", from)(error);
     let writing = |error: ParquetError| failed(io::Error::other(error));
     let mut out = BufWriter::new(file);
-    let schema = schema(&names, &columns).map_err(writing)?;
-    let mut writer = SerializedFileWriter::new(&mut out, schema, Arc::new(properties(&names, &columns))).map_err(writing)?;
+    let schema = parquet_schema(&names, &columns).map_err(writing)?;
+    let mut writer =
+        SerializedFileWriter::new(&mut out, schema, Arc::new(writer_properties(&names, &columns))).map_err(writing)?;
     let most = (CELLS_PER_ROW_GROUP / names.len().max(1)).clamp(1, MAX_ROWS_PER_GROUP);
     let mut row = csv::StringRecord::new();
     let mut n = 0;
@@ -76,12 +77,12 @@ fn column_type(name: &str, axes: &Axes) -> Holds {
     }
 }
 
-fn schema(names: &[String], columns: &[ColumnBuffer]) -> Result<Arc<Type>, ParquetError> {
+fn parquet_schema(names: &[String], columns: &[ColumnBuffer]) -> Result<Arc<Type>, ParquetError> {
     let field = |(name, column): (&String, &ColumnBuffer)| {
         let (physical, logical) = match column.values {
-            Buffer::Text(_) => (Physical::BYTE_ARRAY, Some(LogicalType::String)),
-            Buffer::Whole(_) => (Physical::INT64, None),
-            Buffer::Number(_) => (Physical::DOUBLE, None),
+            TypedValues::Text(_) => (Physical::BYTE_ARRAY, Some(LogicalType::String)),
+            TypedValues::Whole(_) => (Physical::INT64, None),
+            TypedValues::Number(_) => (Physical::DOUBLE, None),
         };
         let builder = Type::primitive_type_builder(name, physical).with_repetition(Repetition::OPTIONAL);
         builder.with_logical_type(logical).build().map(Arc::new)
@@ -90,14 +91,14 @@ fn schema(names: &[String], columns: &[ColumnBuffer]) -> Result<Arc<Type>, Parqu
     Type::group_type_builder("table").with_fields(fields).build().map(Arc::new)
 }
 
-fn properties(names: &[String], columns: &[ColumnBuffer]) -> WriterProperties {
+fn writer_properties(names: &[String], columns: &[ColumnBuffer]) -> WriterProperties {
     let mut properties = WriterProperties::builder()
         .set_created_by("folkmoot".to_owned())
         .set_compression(Compression::SNAPPY)
         .set_dictionary_enabled(false)
         .set_statistics_enabled(EnabledStatistics::Chunk);
     for (name, column) in names.iter().zip(columns) {
-        if matches!(column.values, Buffer::Text(_)) && name != "run_id" {
+        if matches!(column.values, TypedValues::Text(_)) && name != "run_id" {
             properties = properties.set_column_dictionary_enabled(ColumnPath::new(vec![name.clone()]), true);
         }
     }
@@ -108,10 +109,10 @@ fn properties(names: &[String], columns: &[ColumnBuffer]) -> WriterProperties {
 struct ColumnBuffer {
     /// 1 where there is a value, 0 where there is none.
     definition_levels: Vec<i16>,
-    values: Buffer,
+    values: TypedValues,
 }
 
-enum Buffer {
+enum TypedValues {
     Text(Vec<ByteArray>),
     Whole(Vec<i64>),
     Number(Vec<f64>),
@@ -120,9 +121,9 @@ enum Buffer {
 impl ColumnBuffer {
     fn new(holds: Holds) -> ColumnBuffer {
         let values = match holds {
-            Holds::Text => Buffer::Text(Vec::new()),
-            Holds::Whole => Buffer::Whole(Vec::new()),
-            Holds::Number => Buffer::Number(Vec::new()),
+            Holds::Text => TypedValues::Text(Vec::new()),
+            Holds::Whole => TypedValues::Whole(Vec::new()),
+            Holds::Number => TypedValues::Number(Vec::new()),
         };
         ColumnBuffer { definition_levels: Vec::new(), values }
     }
@@ -134,9 +135,9 @@ impl ColumnBuffer {
             return Some(());
         }
         match &mut self.values {
-            Buffer::Text(values) => values.push(ByteArray::from(cell)),
-            Buffer::Whole(values) => values.push(cell.parse().ok()?),
-            Buffer::Number(values) => values.push(cell.parse().ok()?),
+            TypedValues::Text(values) => values.push(ByteArray::from(cell)),
+            TypedValues::Whole(values) => values.push(cell.parse().ok()?),
+            TypedValues::Number(values) => values.push(cell.parse().ok()?),
         }
         Some(())
     }
@@ -144,9 +145,9 @@ impl ColumnBuffer {
     /// Writes the cells so far and forgets them.
     fn flush(&mut self, mut chunk: SerializedColumnWriter) -> Result<(), ParquetError> {
         match &mut self.values {
-            Buffer::Text(values) => write_batch::<ByteArrayType>(&mut chunk, values, &self.definition_levels)?,
-            Buffer::Whole(values) => write_batch::<Int64Type>(&mut chunk, values, &self.definition_levels)?,
-            Buffer::Number(values) => write_batch::<DoubleType>(&mut chunk, values, &self.definition_levels)?,
+            TypedValues::Text(values) => write_batch::<ByteArrayType>(&mut chunk, values, &self.definition_levels)?,
+            TypedValues::Whole(values) => write_batch::<Int64Type>(&mut chunk, values, &self.definition_levels)?,
+            TypedValues::Number(values) => write_batch::<DoubleType>(&mut chunk, values, &self.definition_levels)?,
         }
         self.definition_levels.clear();
         chunk.close()

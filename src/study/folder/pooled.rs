@@ -17,30 +17,34 @@ const IMBALANCE_METRIC: &str = "power_imbalance";
 /// Decisions in which each group was decisive, over the runs of one scenario.
 #[derive(Default)]
 pub struct Decisiveness {
-    fair_split: Vec<f64>,
+    fair_shares: Vec<f64>,
     /// Column of the metric.
-    place: Option<usize>,
+    imbalance_column: Option<usize>,
     /// Columns of the shares, by group.
-    shares: Vec<usize>,
+    share_columns: Vec<usize>,
     /// Columns of the decisions, by kind.
-    decisions: Vec<usize>,
+    decision_columns: Vec<usize>,
     /// Decisions, by group.
-    all: Vec<f64>,
+    decisive_totals: Vec<f64>,
     /// The distance without one run, for each of the runs; `None` once it is undefined.
-    without: Option<Vec<f64>>,
+    jackknife_distances: Option<Vec<f64>>,
 }
 
 impl Decisiveness {
     /// Nothing seen yet; `columns` are those of the scenario, with their numbers in the table.
     pub fn new<'c>(scenario: &Scenario, columns: impl IntoIterator<Item = (usize, &'c Column)>) -> Decisiveness {
-        let fair_split = Groups::fair_split(scenario);
-        let mut pooled =
-            Decisiveness { all: vec![0.0; fair_split.len()], fair_split, without: Some(Vec::new()), ..Decisiveness::default() };
+        let fair_shares = Groups::fair_split(scenario);
+        let mut pooled = Decisiveness {
+            decisive_totals: vec![0.0; fair_shares.len()],
+            fair_shares,
+            jackknife_distances: Some(Vec::new()),
+            ..Decisiveness::default()
+        };
         for (place, column) in columns {
             match column.family() {
-                Some("decisive_share_<group>") => pooled.shares.push(place),
-                Some("decisions_<kind>") => pooled.decisions.push(place),
-                None if column.id == IMBALANCE_METRIC => pooled.place = Some(place),
+                Some("decisive_share_<group>") => pooled.share_columns.push(place),
+                Some("decisions_<kind>") => pooled.decision_columns.push(place),
+                None if column.id == IMBALANCE_METRIC => pooled.imbalance_column = Some(place),
                 _ => {}
             }
         }
@@ -49,32 +53,32 @@ impl Decisiveness {
 
     /// The columns that it has to see.
     pub fn columns(&self) -> Option<Range<usize>> {
-        let all = || self.shares.iter().chain(&self.decisions);
+        let all = || self.share_columns.iter().chain(&self.decision_columns);
         Some(*all().min()?..all().max()? + 1)
     }
 
     /// First look at a run: counts it. `cells` are the columns from `first` on.
     pub fn count(&mut self, first: usize, cells: &[f64]) {
         if let Some(counts) = self.decisive_counts(first, cells) {
-            self.all.iter_mut().zip(counts).for_each(|(sum, count)| *sum += count);
+            self.decisive_totals.iter_mut().zip(counts).for_each(|(sum, count)| *sum += count);
         }
     }
 
     /// Second look at a run, when all are counted: leaves it out.
     pub fn leave_out(&mut self, first: usize, cells: &[f64]) {
         let Some(counts) = self.decisive_counts(first, cells) else { return };
-        let rest: Vec<f64> = self.all.iter().zip(counts).map(|(sum, count)| sum - count).collect();
-        match (imbalance(&rest, &self.fair_split), &mut self.without) {
+        let rest: Vec<f64> = self.decisive_totals.iter().zip(counts).map(|(sum, count)| sum - count).collect();
+        match (imbalance(&rest, &self.fair_shares), &mut self.jackknife_distances) {
             (Some(distance), Some(without)) => without.push(distance),
-            _ => self.without = None,
+            _ => self.jackknife_distances = None,
         }
     }
 
     /// Puts what all runs say together in the place of the mean over runs, where this is the column of the metric.
     pub fn correct(&self, column: usize, answer: &mut Statistics) {
-        let summary = answer.summary.as_mut().filter(|_| self.place == Some(column));
-        let (Some(summary), Some(estimate)) = (summary, imbalance(&self.all, &self.fair_split)) else { return };
-        let interval = self.without.as_ref().and_then(|without| stats::jackknife(estimate, without, LEVEL));
+        let summary = answer.summary.as_mut().filter(|_| self.imbalance_column == Some(column));
+        let (Some(summary), Some(estimate)) = (summary, imbalance(&self.decisive_totals, &self.fair_shares)) else { return };
+        let interval = self.jackknife_distances.as_ref().and_then(|without| stats::jackknife(estimate, without, LEVEL));
         summary.mean = estimate;
         summary.interval =
             interval.map(|interval| Interval { low: interval.low.max(0.0), high: interval.high.min(1.0), ..interval });
@@ -83,8 +87,8 @@ impl Decisiveness {
     /// Decisions of one run in which each group was decisive; `None` if the run decided nothing, or failed.
     fn decisive_counts(&self, first: usize, cells: &[f64]) -> Option<Vec<f64>> {
         let of = |place: &usize| Some(cells[*place - first]).filter(|value| !value.is_nan());
-        let decisions: f64 = self.decisions.iter().filter_map(of).sum();
-        self.shares.iter().map(|place| of(place).map(|share| (share * decisions).round())).collect()
+        let decisions: f64 = self.decision_columns.iter().filter_map(of).sum();
+        self.share_columns.iter().map(|place| of(place).map(|share| (share * decisions).round())).collect()
     }
 }
 
@@ -114,8 +118,8 @@ mod tests {
         let scenario = Scenario::parse("two", text).unwrap_or_else(|problems| panic!("{problems}"));
         let columns = Columns::of(&scenario);
         let mut pooled = Decisiveness::new(&scenario, columns.all().enumerate());
-        pooled.fair_split = vec![0.0; scenario.groups.len()];
-        pooled.fair_split[..2].copy_from_slice(&[0.5, 0.5]);
+        pooled.fair_shares = vec![0.0; scenario.groups.len()];
+        pooled.fair_shares[..2].copy_from_slice(&[0.5, 0.5]);
         let row = |run: &[f64; 2]| -> Vec<f64> {
             let mut group = 0;
             let value = |column: &Column| match column.family() {
@@ -132,7 +136,7 @@ mod tests {
         for see in [Decisiveness::count, Decisiveness::leave_out] {
             runs.iter().for_each(|run| see(&mut pooled, 0, &row(run)));
         }
-        let place = pooled.place.expect("there is the metric");
+        let place = pooled.imbalance_column.expect("there is the metric");
         let mut answer = Statistics::of(&mut vec![0.5; runs.len()], stats::Kind::Share);
         pooled.correct(place, &mut answer);
         answer.summary.expect("every run has a value")

@@ -38,7 +38,7 @@ pub fn write(folder: &Folder, rows: &Rows, order: &[u32], threads: &ThreadPool) 
                 Vec::new()
             });
             let lines = |(row, head): (usize, &String)| {
-                lines(layout, (head, order[first + row] as usize), values.iter().map(|values| values[row]))
+                format_run_rows(layout, (head, order[first + row] as usize), values.iter().map(|values| values[row]))
             };
             let texts: Vec<String> = threads.install(|| heads.par_iter().enumerate().map(lines).collect());
             for text in texts {
@@ -69,7 +69,7 @@ fn key_cells(mut line: String) -> String {
 }
 
 /// The lines of a run, whose values come date by date.
-fn lines(layout: &Layout, (head, point): (&str, usize), mut values: impl Iterator<Item = f64>) -> String {
+fn format_run_rows(layout: &Layout, (head, point): (&str, usize), mut values: impl Iterator<Item = f64>) -> String {
     let mut text = String::new();
     for day in layout.stems[point].dates.days() {
         text += head;

@@ -38,7 +38,7 @@ pub struct Delivery {
 /// For a name that is not listed, beside results: `--force` would leave it behind.
 pub fn leave(path: &Path, files: &[(impl AsRef<str>, Vec<u8>)], force: bool) -> Result<Delivery, Error> {
     fs::create_dir_all(path).map_err(Error::io("make the folder", path))?;
-    let _folder = Folder::acquire(path, LOCK_RETRIES)?;
+    let _folder = Folder::lock_with_retries(path, LOCK_RETRIES)?;
     let mut manifest = Manifest::read(path)?;
     let mut alone = read_written_hashes(path);
     let (mut left, mut ready) = (Delivery::default(), atomic_write::StagedFiles::default());
@@ -92,7 +92,7 @@ pub fn leave(path: &Path, files: &[(impl AsRef<str>, Vec<u8>)], force: bool) -> 
 pub fn withdraw(path: &Path, names: &[&str]) -> Result<Vec<PathBuf>, Error> {
     let (known, mut aside) = (read_written_hashes(path), Vec::new());
     for name in names.iter().filter(|name| fs::symlink_metadata(path.join(name)).is_ok()) {
-        let (_folder, place) = (Folder::acquire(path, LOCK_RETRIES)?, path.join(name));
+        let (_folder, place) = (Folder::lock_with_retries(path, LOCK_RETRIES)?, path.join(name));
         if owned_files::is_as_written(&place, known.get(*name)) {
             atomic_write::remove(&place)?;
         } else {

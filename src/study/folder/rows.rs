@@ -20,7 +20,7 @@ use std::ops::Range;
 use std::path::Path;
 
 /// Values held in memory at once while the tables of the end are made: 1 MB, or one column for each that is asked for.
-const VALUES_AT_ONCE: usize = 1 << 17;
+const MAX_VALUES_IN_MEMORY: usize = 1 << 17;
 
 /// Tells whether a run is the next one in the schedule.
 type IsDue<'f> = &'f mut dyn FnMut(&Run) -> bool;
@@ -28,12 +28,12 @@ type IsDue<'f> = &'f mut dyn FnMut(&Run) -> bool;
 /// The rows of a run under way.
 pub struct Rows {
     layout: Layout,
-    table: AppendOnlyFile,
+    runs_csv: AppendOnlyFile,
     journal: AppendOnlyFile,
-    blocks: Blocks,
-    counts: Counts,
+    column_blocks: Blocks,
+    run_counts: Counts,
     /// The rows after the last full block, field after field of each.
-    latest: Vec<u64>,
+    pending_rows: Vec<u64>,
 }
 
 impl Rows {
@@ -43,10 +43,10 @@ impl Rows {
     /// # Errors
     /// When a file cannot be opened, read or cut.
     pub fn open(folder: &Path, layout: Layout, due: &mut dyn FnMut(&Run) -> bool) -> Result<Rows, Error> {
-        let table = AppendOnlyFile::open(folder.join(RUNS))?;
+        let runs_csv = AppendOnlyFile::open(folder.join(RUNS))?;
         let journal = AppendOnlyFile::open(folder.join(SIDECAR))?;
-        let blocks = Blocks::open(folder.join(BLOCKS), layout.n_values())?;
-        let mut rows = Rows { layout, table, journal, blocks, counts: Counts::default(), latest: Vec::new() };
+        let column_blocks = Blocks::open(folder.join(BLOCKS), layout.n_values())?;
+        let mut rows = Rows { layout, runs_csv, journal, column_blocks, run_counts: Counts::default(), pending_rows: Vec::new() };
         let found = rows.recover_consistent_rows(due).map_err(Error::io("read", folder))?;
         rows.truncate_to_prefix(&found)?;
         // A crash may have come between the row that fills a block and the block.
@@ -61,12 +61,12 @@ impl Rows {
 
     /// Whether the next row begins a block.
     pub fn at_block(&self) -> bool {
-        self.latest.is_empty()
+        self.pending_rows.is_empty()
     }
 
     /// Whole rows so far, by status.
     pub fn counts(&self) -> Counts {
-        self.counts
+        self.run_counts
     }
 
     /// Adds a row.
@@ -77,9 +77,9 @@ impl Rows {
         let mut record = Vec::new();
         journal::append_with_checksum(&entry.fields, &mut record);
         self.journal.add(&record)?;
-        self.table.add(entry.line.as_bytes())?;
-        self.counts.add(entry.run.status);
-        self.latest.extend(&entry.fields);
+        self.runs_csv.add(entry.line.as_bytes())?;
+        self.run_counts.add(entry.run.status);
+        self.pending_rows.extend(&entry.fields);
         self.flush_full_block()
     }
 
@@ -88,17 +88,17 @@ impl Rows {
     /// # Errors
     /// When the disk refuses. The table then ends with the rows before.
     pub fn append_all(&mut self, entries: &Entries) -> Result<(), Error> {
-        self.table.add(&entries.lines)?;
-        entries.heads.iter().for_each(|run| self.counts.add(run.status));
+        self.runs_csv.add(&entries.lines)?;
+        entries.heads.iter().for_each(|run| self.run_counts.add(run.status));
         if !entries.block.is_empty() {
-            assert!(self.latest.is_empty(), "a block begins where the one before ends");
-            return self.blocks.push(&entries.block);
+            assert!(self.pending_rows.is_empty(), "a block begins where the one before ends");
+            return self.column_blocks.push(&entries.block);
         }
-        let full = self.blocks.rows() * self.layout.n_fields();
+        let full = self.column_blocks.rows() * self.layout.n_fields();
         let mut rest = entries.fields.as_slice();
         while !rest.is_empty() {
-            let (now, later) = rest.split_at(rest.len().min(full - self.latest.len()));
-            self.latest.extend(now);
+            let (now, later) = rest.split_at(rest.len().min(full - self.pending_rows.len()));
+            self.pending_rows.extend(now);
             self.flush_full_block()?;
             rest = later;
         }
@@ -110,16 +110,16 @@ impl Rows {
     /// # Errors
     /// When they cannot be read.
     pub fn each_column(&self, columns: Range<usize>, mut take: impl FnMut(&[Vec<f64>])) -> Result<(), Error> {
-        let n_rows = usize::try_from(self.counts.total()).expect("rows fit into memory one column at a time");
-        let at_once = (VALUES_AT_ONCE / n_rows.max(1)).max(1);
+        let n_rows = usize::try_from(self.run_counts.total()).expect("rows fit into memory one column at a time");
+        let at_once = (MAX_VALUES_IN_MEMORY / n_rows.max(1)).max(1);
         let mut values = Vec::new();
         for start in columns.clone().step_by(at_once) {
             let group = start..columns.end.min(start + at_once);
             values.resize_with(group.len(), || Vec::with_capacity(n_rows));
             values.iter_mut().for_each(Vec::clear);
-            let read = self.blocks.columns(0..self.blocks.n_blocks(), &group, &mut values);
+            let read = self.column_blocks.columns(0..self.column_blocks.n_blocks(), &group, &mut values);
             read.map_err(Error::io("read", &self.journal.path))?;
-            self.read_latest(&group, &mut values);
+            self.read_pending_rows(&group, &mut values);
             take(&values);
         }
         Ok(())
@@ -147,13 +147,13 @@ impl Rows {
     pub fn each_part(&self, columns: &Range<usize>, mut take: impl FnMut(usize, &[Vec<f64>])) -> Result<(), Error> {
         let mut values = vec![Vec::new(); columns.len()];
         let mut first = 0;
-        for block in 0..=self.blocks.n_blocks() {
+        for block in 0..=self.column_blocks.n_blocks() {
             values.iter_mut().for_each(Vec::clear);
-            if block < self.blocks.n_blocks() {
-                let read = self.blocks.columns(block..block + 1, columns, &mut values);
+            if block < self.column_blocks.n_blocks() {
+                let read = self.column_blocks.columns(block..block + 1, columns, &mut values);
                 read.map_err(Error::io("read", &self.journal.path))?;
             } else {
-                self.read_latest(columns, &mut values);
+                self.read_pending_rows(columns, &mut values);
             }
             take(first, &values);
             first += values[0].len();
@@ -161,8 +161,8 @@ impl Rows {
         Ok(())
     }
 
-    fn read_latest(&self, columns: &Range<usize>, values: &mut [Vec<f64>]) {
-        for row in self.latest.chunks_exact(self.layout.n_fields()) {
+    fn read_pending_rows(&self, columns: &Range<usize>, values: &mut [Vec<f64>]) {
+        for row in self.pending_rows.chunks_exact(self.layout.n_fields()) {
             let cells = &row[row.len() - self.layout.n_values()..][columns.clone()];
             values.iter_mut().zip(cells).for_each(|(values, bits)| values.push(f64::from_bits(*bits)));
         }
@@ -170,38 +170,38 @@ impl Rows {
 
     /// Makes a block of the latest rows if they fill one, and begins the journal anew.
     fn flush_full_block(&mut self) -> Result<(), Error> {
-        let full = self.blocks.rows() * self.layout.n_fields();
-        if self.latest.len() < full {
+        let full = self.column_blocks.rows() * self.layout.n_fields();
+        if self.pending_rows.len() < full {
             return Ok(());
         }
-        assert_eq!(self.latest.len(), full, "rows come one by one, or up to the end of a block");
-        self.blocks.push(&encode_block(&self.latest, self.layout.n_fields()))?;
-        self.latest.clear();
+        assert_eq!(self.pending_rows.len(), full, "rows come one by one, or up to the end of a block");
+        self.column_blocks.push(&encode_block(&self.pending_rows, self.layout.n_fields()))?;
+        self.pending_rows.clear();
         self.journal.truncate_to(journal::HEADER_LEN)
     }
 
     /// Reads how much of the files is whole and alike.
     fn recover_consistent_rows(&mut self, due: IsDue) -> io::Result<ConsistentPrefix> {
-        let mut table = BufReader::with_capacity(1 << 16, File::open(&self.table.path)?);
+        let mut table = BufReader::with_capacity(1 << 16, File::open(&self.runs_csv.path)?);
         let head = &self.layout.header;
-        if !begins_with(&mut table, head.as_bytes())? {
+        if !next_bytes_match(&mut table, head.as_bytes())? {
             return Ok(ConsistentPrefix::default());
         }
-        let mut common = ConsistentPrefix { table: head.len() as u64, ..ConsistentPrefix::default() };
+        let mut common = ConsistentPrefix { table_bytes: head.len() as u64, ..ConsistentPrefix::default() };
         let n_fields = self.layout.n_fields();
-        while let Some(block) = self.blocks.read_next()? {
+        while let Some(block) = self.column_blocks.read_next()? {
             for row in block.chunks_exact(n_fields) {
                 if !self.recover_row(row, &mut table, due, &mut common)? {
-                    self.blocks.forget_last();
+                    self.column_blocks.forget_last();
                     return Ok(common);
                 }
             }
-            self.latest.clear();
+            self.pending_rows.clear();
         }
         let mut journal = BufReader::new(File::open(&self.journal.path)?);
-        common.journal = begins_with(&mut journal, &journal::header(self.layout.n_values()))?;
+        common.has_journal_rows = next_bytes_match(&mut journal, &journal::header(self.layout.n_values()))?;
         let mut record = vec![0; journal::record_len(self.layout.n_values())];
-        while common.journal && journal::read_exact_or_eof(&mut journal, &mut record)? {
+        while common.has_journal_rows && journal::read_exact_or_eof(&mut journal, &mut record)? {
             let words: Vec<u64> = journal::decode_words(&record).collect();
             let Some(row) = journal::verify_checksum(&words) else { break };
             if !self.recover_row(row, &mut table, due, &mut common)? {
@@ -216,31 +216,31 @@ impl Rows {
         let run = journal::decode_run(row, self.layout.n_metrics).filter(|run| run.point < self.layout.stems.len());
         let Some(run) = run else { return Ok(false) };
         let line = self.layout.row(&run);
-        if !begins_with(table, line.as_bytes())? || !due(&run) {
+        if !next_bytes_match(table, line.as_bytes())? || !due(&run) {
             return Ok(false);
         }
-        self.counts.add(run.status);
-        self.latest.extend(row);
-        common.table += line.len() as u64;
+        self.run_counts.add(run.status);
+        self.pending_rows.extend(row);
+        common.table_bytes += line.len() as u64;
         Ok(true)
     }
 
     /// Cuts off what is not common, and writes what a fresh beginning needs.
     fn truncate_to_prefix(&mut self, common: &ConsistentPrefix) -> Result<(), Error> {
-        self.table.truncate_to(common.table)?;
-        if common.table == 0 {
-            self.table.add(self.layout.header.as_bytes())?;
+        self.runs_csv.truncate_to(common.table_bytes)?;
+        if common.table_bytes == 0 {
+            self.runs_csv.add(self.layout.header.as_bytes())?;
         }
         // The journal holds the latest rows and nothing else; where a block was torn, they come from its beginning.
-        let n_latest = self.latest.len() / self.layout.n_fields();
+        let n_latest = self.pending_rows.len() / self.layout.n_fields();
         let length = journal::HEADER_LEN + (n_latest * journal::record_len(self.layout.n_values())) as u64;
-        self.journal.truncate_to(if common.journal { length } else { 0 })?;
-        if !common.journal {
+        self.journal.truncate_to(if common.has_journal_rows { length } else { 0 })?;
+        if !common.has_journal_rows {
             let mut bytes = journal::header(self.layout.n_values()).to_vec();
-            self.latest.chunks_exact(self.layout.n_fields()).for_each(|row| journal::append_with_checksum(row, &mut bytes));
+            self.pending_rows.chunks_exact(self.layout.n_fields()).for_each(|row| journal::append_with_checksum(row, &mut bytes));
             self.journal.add(&bytes)?;
         }
-        self.blocks.truncate_to_known_blocks()
+        self.column_blocks.truncate_to_known_blocks()
     }
 }
 
@@ -248,13 +248,13 @@ impl Rows {
 #[derive(Default)]
 struct ConsistentPrefix {
     /// Bytes of the table.
-    table: u64,
+    table_bytes: u64,
     /// Whether the rows after them are those of the journal.
-    journal: bool,
+    has_journal_rows: bool,
 }
 
 /// Whether the next bytes are these.
-fn begins_with(file: &mut impl Read, expected: &[u8]) -> io::Result<bool> {
+fn next_bytes_match(file: &mut impl Read, expected: &[u8]) -> io::Result<bool> {
     let mut found = vec![0; expected.len()];
     Ok(journal::read_exact_or_eof(file, &mut found)? && found == expected)
 }

@@ -67,7 +67,7 @@ impl Manifest {
     }
 
     /// The error for adding runs to a folder of another model.
-    pub(crate) fn cannot_resume(&self, folder: &Path) -> Error {
+    pub(crate) fn model_mismatch_error(&self, folder: &Path) -> Error {
         self.model_mismatch(folder, "add runs to this folder, or start a new one with `--out DIR`; the stored rows stay readable")
     }
 }

@@ -10,7 +10,7 @@
 
 use super::dependent_bounds::{self, Between};
 use super::named;
-use super::value::{Notation, Value, at, round_decimal, stepped_values, value};
+use super::value::{Notation, Value, round_decimal, stepped_values, value, value_at_quantile};
 use folkmoot_model::scenario::{Distribution, Document, Law, Node, Number, Positive, Problems, number, quantity};
 use serde::Deserialize;
 use std::ops::Range;
@@ -72,8 +72,8 @@ impl Axis {
     /// In words, when the bounds leave no room there.
     pub fn at(&self, place: f64, above: &[Value]) -> Result<Value, String> {
         match &self.levels {
-            Domain::Listed(values) => Ok(at(place, values)),
-            Domain::Drawn(Distribution::Uniform { low, high }, form) if form.whole => Ok(form.uniform([*low, *high], place)),
+            Domain::Listed(values) => Ok(value_at_quantile(place, values)),
+            Domain::Drawn(Distribution::Uniform { low, high }, form) if form.whole => Ok(form.quantile([*low, *high], place)),
             Domain::Drawn(law, form) => Ok(form.value(law.quantile(place))),
             Domain::Between(between) => between.at(place, above),
         }
@@ -110,7 +110,7 @@ fn read_range_or_distribution(document: &Document, node: &Node, table: &DeTable,
         _ => {}
     }
     if dependent_bounds::has_named_bound(&rest) {
-        return Between::read(document, node, &rest, form, |word| find_bound(word, above)).map(Domain::Between);
+        return Between::read(document, node, &rest, form, |word| find_bounding_axis(word, above)).map(Domain::Between);
     }
     let is_range = ["from", "to", "step"].iter().any(|key| rest.contains_key(*key));
     if !is_range {
@@ -138,7 +138,7 @@ fn parse_units(table: &DeTable) -> Option<(Vec<f64>, String)> {
 }
 
 /// Finds the earlier axis that a bound names, which must be numeric. The error is a message and a hint.
-fn find_bound(word: &str, above: &[Axis]) -> Result<usize, (String, &'static str)> {
+fn find_bounding_axis(word: &str, above: &[Axis]) -> Result<usize, (String, &'static str)> {
     const BOUND_HINT: &str = "a bound can name an axis listed above it in the same table, by its path or the end of its path";
     let paths: Vec<&str> = above.iter().map(|axis| axis.path.as_str()).collect();
     let found = named(word, &paths).map_err(|message| (message, "write more of the path"))?;

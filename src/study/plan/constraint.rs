@@ -7,7 +7,7 @@ use folkmoot_model::scenario::{NONE, number};
 #[derive(Clone, Debug)]
 pub struct Constraint {
     left: Operand,
-    relation: fn(&f64, &f64) -> bool,
+    comparison: fn(&f64, &f64) -> bool,
     right: Operand,
 }
 
@@ -26,9 +26,9 @@ impl Constraint {
     /// What cannot be understood, in words.
     pub fn parse(text: &str, paths: &[&str]) -> Result<Constraint, String> {
         let signs: [(&str, fn(&f64, &f64) -> bool); 4] = [("<=", f64::le), (">=", f64::ge), ("<", f64::lt), (">", f64::gt)];
-        let found = signs.into_iter().find_map(|(sign, relation)| text.split_once(sign).map(|sides| (sides, relation)));
-        let ((left, right), relation) = found.ok_or("expected a comparison such as `a.b <= c.d`, found none")?;
-        Ok(Constraint { left: parse_operand(left.trim(), paths)?, relation, right: parse_operand(right.trim(), paths)? })
+        let found = signs.into_iter().find_map(|(sign, comparison)| text.split_once(sign).map(|sides| (sides, comparison)));
+        let ((left, right), comparison) = found.ok_or("expected a comparison such as `a.b <= c.d`, found none")?;
+        Ok(Constraint { left: parse_operand(left.trim(), paths)?, comparison, right: parse_operand(right.trim(), paths)? })
     }
 
     /// Whether the values of a point meet it; of a part that was taken out nothing is asked, and another value that is no number meets
@@ -42,7 +42,7 @@ impl Constraint {
             Operand::Axis(idx) => number(&values[*idx]),
             Operand::Number(number) => Some(*number),
         };
-        value(&self.left).zip(value(&self.right)).is_some_and(|(left, right)| (self.relation)(&left, &right))
+        value(&self.left).zip(value(&self.right)).is_some_and(|(left, right)| (self.comparison)(&left, &right))
     }
 }
 

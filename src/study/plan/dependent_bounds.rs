@@ -8,7 +8,7 @@
 //!
 //! The other axis must come earlier in the same table. The design stays in the unit cube; bounds are then applied row by row.
 
-use super::value::{Notation, Value, at, stepped_values};
+use super::value::{Notation, Value, stepped_values, value_at_quantile};
 use folkmoot_model::scenario::{Document, Node, Problem, Problems, number};
 use toml::de::{DeTable, DeValue};
 
@@ -19,7 +19,7 @@ pub struct Between {
     bounds: [Bound; 2],
     /// Distance between two values; `None` for any number between the bounds.
     step: Option<f64>,
-    form: Notation,
+    notation: Notation,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -74,7 +74,7 @@ impl Between {
             };
             find_axis(word).map(Bound::Axis).map_err(|(message, hint)| wrong(node, message).hint(hint).into())
         };
-        Ok(Between { bounds: [bound(low)?, bound(high)?], step, form })
+        Ok(Between { bounds: [bound(low)?, bound(high)?], step, notation: form })
     }
 
     /// The value at a place between 0 and 1, where the axes above have these values.
@@ -83,9 +83,9 @@ impl Between {
     /// In words, when the bounds leave no room there.
     pub fn at(&self, place: f64, above: &[Value]) -> Result<Value, String> {
         if self.step.is_some() {
-            return Ok(at(place, &self.values(above)?));
+            return Ok(value_at_quantile(place, &self.values(above)?));
         }
-        Ok(self.form.uniform(self.bounds(above)?, place))
+        Ok(self.notation.quantile(self.resolve_bounds(above)?, place))
     }
 
     /// All its values, where the axes above have these; none for an axis without a step.
@@ -94,13 +94,13 @@ impl Between {
     /// In words, when the bounds leave no room there.
     pub fn values(&self, above: &[Value]) -> Result<Vec<Value>, String> {
         let Some(step) = self.step else { return Ok(Vec::new()) };
-        let [low, high] = self.bounds(above)?;
-        Ok(stepped_values([low, high.max(low), step], self.form.unit.clone())?.collect())
+        let [low, high] = self.resolve_bounds(above)?;
+        Ok(stepped_values([low, high.max(low), step], self.notation.unit.clone())?.collect())
     }
 
     /// The bounds in its own unit.
-    fn bounds(&self, above: &[Value]) -> Result<[f64; 2], String> {
-        let size = number(&self.form.value(1.0).shown()).unwrap_or(1.0);
+    fn resolve_bounds(&self, above: &[Value]) -> Result<[f64; 2], String> {
+        let size = number(&self.notation.value(1.0).shown()).unwrap_or(1.0);
         let of = |bound: Bound| match bound {
             Bound::Number(number) => number,
             Bound::Axis(axis) => number(&above[axis].shown()).expect("an axis that is a bound has numbers") / size,

@@ -82,8 +82,8 @@ impl Design {
             Ok(values)
         };
         match self {
-            Design::Grid => grid(axes),
-            Design::Zip => zip(&axes.iter().map(listed_values).collect::<Result<Vec<&[Value]>, DesignError>>()?),
+            Design::Grid => grid_points(axes),
+            Design::Zip => zipped_points(&axes.iter().map(listed_values).collect::<Result<Vec<&[Value]>, DesignError>>()?),
             Design::Table(_) => {
                 Err(("a `table` design cannot be combined with other axes".to_owned(), "name the paths in its header"))
             }
@@ -99,7 +99,7 @@ impl Design {
     /// When there are too many, or too many axes.
     pub fn samples_of(&self, axes: &[Axis], seed: u64) -> Result<Vec<Sample>, DesignError> {
         let source = Source { seed, paths: axes.iter().map(|axis| axis.path.as_str()).collect() };
-        let check_size = |n| check_size(n, axes);
+        let check_size = |n| check_design_size(n, axes);
         Ok(match self {
             Design::Grid | Design::Zip | Design::Table(_) => Vec::new(),
             Design::Random(Samples { samples: n }) => cube::random(check_size(*n)?, &source),
@@ -123,13 +123,13 @@ fn empty_bounds_error(axis: &Axis, axes: &[Axis], above: &[Value], wrong: &str) 
     (message, "choose ranges in which the lower bound never exceeds the upper bound")
 }
 
-fn check_size(n: usize, axes: &[Axis]) -> Result<usize, DesignError> {
-    const HINT: &str = "use fewer values, or split the experiment";
+fn check_design_size(n: usize, axes: &[Axis]) -> Result<usize, DesignError> {
+    const SIZE_HINT: &str = "use fewer values, or split the experiment";
     if !(1..=MAX_SETTINGS).contains(&n) {
-        return Err((format!("expected 1 to {MAX_SETTINGS} settings, found {n}"), HINT));
+        return Err((format!("expected 1 to {MAX_SETTINGS} settings, found {n}"), SIZE_HINT));
     }
     if n * axes.len() > MAX_VALUES {
-        return Err((format!("expected at most {MAX_VALUES} values, found {n} settings of {} axes", axes.len()), HINT));
+        return Err((format!("expected at most {MAX_VALUES} values, found {n} settings of {} axes", axes.len()), SIZE_HINT));
     }
     Ok(n)
 }
@@ -163,9 +163,9 @@ fn needs_sampling_error(axis: &Axis) -> DesignError {
     (message, "add `design = { latin_hypercube = { samples = 64 } }` to its table, or give a list")
 }
 
-fn grid(axes: &[Axis]) -> Result<Vec<Vec<Value>>, DesignError> {
+fn grid_points(axes: &[Axis]) -> Result<Vec<Vec<Value>>, DesignError> {
     let lengths = axes.iter().filter_map(|axis| listed_values(axis).ok()).map(<[Value]>::len);
-    check_size(lengths.fold(1, usize::saturating_mul), axes)?;
+    check_design_size(lengths.fold(1, usize::saturating_mul), axes)?;
     let mut settings = vec![Vec::new()];
     for axis in axes {
         let mut longer = Vec::new();
@@ -177,7 +177,7 @@ fn grid(axes: &[Axis]) -> Result<Vec<Vec<Value>>, DesignError> {
                 }
                 Domain::Listed(_) | Domain::Drawn(..) => listed_values(axis)?.to_vec(),
             };
-            check_size(longer.len() + values.len(), axes)?;
+            check_design_size(longer.len() + values.len(), axes)?;
             longer.extend(values.iter().map(|value| setting.iter().chain([value]).cloned().collect::<Vec<Value>>()));
         }
         settings = longer;
@@ -185,7 +185,7 @@ fn grid(axes: &[Axis]) -> Result<Vec<Vec<Value>>, DesignError> {
     Ok(settings)
 }
 
-fn zip(values: &[&[Value]]) -> Result<Vec<Vec<Value>>, DesignError> {
+fn zipped_points(values: &[&[Value]]) -> Result<Vec<Vec<Value>>, DesignError> {
     let n = values[0].len();
     if let Some(other) = values.iter().find(|values| values.len() != n) {
         let message = format!("expected axes of equal length, found {n} values and {}", other.len());

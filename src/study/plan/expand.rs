@@ -16,11 +16,11 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 /// One setting of all axes before it is read.
-struct Combination<'v> {
+struct AxisCombination<'v> {
     values: Vec<&'v Value>,
-    shown: Vec<String>,
-    lever: usize,
-    world: usize,
+    labels: Vec<String>,
+    lever_index: usize,
+    world_index: usize,
 }
 
 /// Settings that are read side by side before any of their problems are told.
@@ -34,8 +34,8 @@ impl Plan {
     pub(super) fn expand_points(&mut self, experiment: &Experiment) -> Result<(), Problems> {
         let seed_of_design = self.base.seed;
         let document = &experiment.document;
-        let levers = settings(document, &experiment.levers, seed_of_design)?;
-        let worlds = settings(document, &experiment.worlds, seed_of_design)?;
+        let levers = section_design_rows(document, &experiment.levers, seed_of_design)?;
+        let worlds = section_design_rows(document, &experiment.worlds, seed_of_design)?;
         let seeds = Seeds::of(experiment, seed_of_design, &levers, &worlds);
         if levers.len().saturating_mul(worlds.len()) > design::MAX_SETTINGS {
             let found =
@@ -49,13 +49,15 @@ impl Plan {
         let mut places: BTreeMap<String, usize> = BTreeMap::new();
         let mut problems = Vec::new();
         let paths: Vec<&str> = experiment.axes().map(|axis| axis.path.as_str()).collect();
-        let settings: Vec<Combination> = combinations(&paths, &levers, &worlds)
-            .filter(|setting| constraints.iter().all(|constraint| constraint.holds(&setting.shown)))
+        let settings: Vec<AxisCombination> = combine(&paths, &levers, &worlds)
+            .filter(|setting| constraints.iter().all(|constraint| constraint.holds(&setting.labels)))
             .collect();
         refuse_too_many_runs(document, settings.len(), self.replicates.most())?;
         for settings in settings.chunks(POINTS_PER_BATCH) {
             // Reading takes a millisecond each, and there may be thousands.
-            let one = |setting: &Combination| load_point(experiment, &setting.values, seeds.at(setting.lever, setting.world));
+            let one = |setting: &AxisCombination| {
+                load_point(experiment, &setting.values, seeds.at(setting.lever_index, setting.world_index))
+            };
             let read: Vec<_> = settings.par_iter().map(one).collect();
             for (setting, read) in settings.iter().zip(read) {
                 let (scenario, id) = match read {
@@ -69,7 +71,7 @@ impl Plan {
                     }
                 };
                 let texts = setting.values.iter().map(|value| value.text.clone()).collect();
-                let (values, lever, world) = (setting.shown.clone(), setting.lever, setting.world);
+                let (values, lever, world) = (setting.labels.clone(), setting.lever_index, setting.world_index);
                 let point = Point { id, values, texts, lever, world, places: Vec::new(), scenario };
                 let place = *places.entry(point.id.clone()).or_insert(self.points.len());
                 self.rows.push(place);
@@ -87,10 +89,10 @@ impl Plan {
             }
         }
         if problems.is_empty() && self.points.is_empty() {
-            problems.push(infeasibility(
+            problems.push(infeasibility_problem(
                 experiment,
                 &constraints,
-                &combinations(&paths, &levers, &worlds).collect::<Vec<Combination>>(),
+                &combine(&paths, &levers, &worlds).collect::<Vec<AxisCombination>>(),
             ));
         }
         if problems.is_empty() && self.n_too_large() == self.points.len() {
@@ -102,17 +104,17 @@ impl Plan {
 }
 
 /// Every setting of the levers in every world.
-fn combinations<'v>(paths: &[&str], levers: &'v [Vec<Value>], worlds: &'v [Vec<Value>]) -> impl Iterator<Item = Combination<'v>> {
-    levers.iter().enumerate().flat_map(move |(lever, chosen)| {
-        worlds.iter().enumerate().map(move |(world, there)| {
+fn combine<'v>(paths: &[&str], levers: &'v [Vec<Value>], worlds: &'v [Vec<Value>]) -> impl Iterator<Item = AxisCombination<'v>> {
+    levers.iter().enumerate().flat_map(move |(lever_index, chosen)| {
+        worlds.iter().enumerate().map(move |(world_index, there)| {
             let values: Vec<&Value> = chosen.iter().chain(there).collect();
-            let shown = all_shown(paths, values.iter().copied());
-            Combination { values, shown, lever, world }
+            let labels = all_shown(paths, values.iter().copied());
+            AxisCombination { values, labels, lever_index, world_index }
         })
     })
 }
 
-fn settings(document: &Document, section: &Section, seed: u64) -> Result<Vec<Vec<Value>>, Problems> {
+fn section_design_rows(document: &Document, section: &Section, seed: u64) -> Result<Vec<Vec<Value>>, Problems> {
     if let Some(rows) = &section.rows {
         return Ok(rows.clone());
     }
@@ -158,9 +160,9 @@ fn drop_scenario_text(mut point: Point) -> Point {
 }
 
 /// The problem of constraints that no point meets, at the one that leaves out the most.
-fn infeasibility(experiment: &Experiment, constraints: &[Constraint], all: &[Combination]) -> Problem {
+fn infeasibility_problem(experiment: &Experiment, constraints: &[Constraint], all: &[AxisCombination]) -> Problem {
     let n = all.len();
-    let left_out = |at: usize| all.iter().filter(|setting| !constraints[at].holds(&setting.shown)).count();
+    let left_out = |at: usize| all.iter().filter(|setting| !constraints[at].holds(&setting.labels)).count();
     let worst = (0..constraints.len()).map(|at| (left_out(at), at)).max_by_key(|(count, at)| (*count, Reverse(*at)));
     let span = worst.map(|(_, at)| experiment.top.constraints[at].span());
     let problem = experiment.document.problem(span, format!("none of {n} points meets the constraints"));

@@ -29,7 +29,7 @@ use toml::Spanned;
 use toml::de::{DeTable, DeValue, ValueDeserializer};
 
 /// The format that this version reads.
-const SCHEMA: u32 = 1;
+const SCHEMA_VERSION: u32 = 1;
 
 /// The keys of the file, word for word.
 #[derive(Deserialize)]
@@ -121,8 +121,8 @@ impl<'t> Experiment<'t> {
         }
         let node = Spanned::new(0..0, DeValue::Table(document.root.clone()));
         let mut top = TopLevelKeys::deserialize(ValueDeserializer::from(node)).map_err(|error| document.worded(&error, None))?;
-        if *top.schema.get_ref() != SCHEMA {
-            let message = format!("expected schema {SCHEMA}, found {}", top.schema.get_ref());
+        if *top.schema.get_ref() != SCHEMA_VERSION {
+            let message = format!("expected schema {SCHEMA_VERSION}, found {}", top.schema.get_ref());
             return Err(document.problem(Some(top.schema.span()), message).hint("this version reads only that schema").into());
         }
         let _ = (&top.baseline, &top.levers, &top.worlds);
@@ -161,13 +161,13 @@ impl<'t> Experiment<'t> {
     /// What the experiment changes at every point; a world may have a seed of its own.
     pub fn edits(&self, of_world: Option<u64>) -> Vec<(String, String)> {
         let seed = of_world.or(self.top.seed.map(|seed| seed.0)).map(|seed| ("seed".to_owned(), seed_as_toml(seed)));
-        let dates = self.top.report_every.as_ref().map(|every| (REPORT_EVERY.to_owned(), format!("\"{}\"", every.get_ref())));
+        let dates = self.top.report_every.as_ref().map(|every| (REPORT_EVERY_KEY.to_owned(), format!("\"{}\"", every.get_ref())));
         seed.into_iter().chain(dates).collect()
     }
 
     /// A problem of the scenario, put where the experiment says what is wrong.
     pub fn relocate_problem(&self, problem: Problem) -> Problem {
-        match self.top.report_every.as_ref().filter(|_| problem.text.starts_with(&format!("--set {REPORT_EVERY}="))) {
+        match self.top.report_every.as_ref().filter(|_| problem.text.starts_with(&format!("--set {REPORT_EVERY_KEY}="))) {
             Some(every) => Problem { hint: problem.hint, ..self.document.problem(Some(every.span()), problem.message) },
             None => problem,
         }
@@ -187,7 +187,7 @@ impl<'t> Experiment<'t> {
 }
 
 /// The scenario's key that the experiment has too.
-const REPORT_EVERY: &str = "report_every";
+const REPORT_EVERY_KEY: &str = "report_every";
 
 /// The problem of a metric that is not there.
 pub fn unknown_metric_problem(document: &Document, id: &str, span: Option<Range<usize>>, known: &[&str]) -> Problems {

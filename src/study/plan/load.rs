@@ -35,7 +35,7 @@ impl Plan {
         let mut plan = Plan {
             name: experiment.name.clone(),
             question: experiment.top.question.clone(),
-            axes: axis_heads(&experiment, &base)?,
+            axes: axis_headers(&experiment, &base)?,
             warnings: experiment.warnings().into_iter().chain(warnings).collect(),
             lists_worlds: !experiment.worlds.design.samples(),
             copies: stored_inputs::portable_copies(&text, &source, &base, &experiment),
@@ -100,7 +100,7 @@ impl Plan {
     }
 }
 
-fn axis_heads(experiment: &Experiment, base: &Scenario) -> Result<Vec<AxisHead>, Problems> {
+fn axis_headers(experiment: &Experiment, base: &Scenario) -> Result<Vec<AxisHead>, Problems> {
     let paths: Vec<&str> = experiment.axes().map(|axis| axis.path.as_str()).collect();
     let mut names = base.names.clone();
     for (end, name) in &experiment.top.names {

@@ -63,9 +63,9 @@ impl Provenance {
             }
             (false, false) => (Way::Given, 0..n_axes, vec![Group { at: String::new(), rows: (0..rows.len()).collect() }]),
             (is_levers, _) => {
-                let settings = [settings(levers, seed, path)?, settings(worlds, seed, path)?];
+                let settings = [section_design_rows(levers, seed, path)?, section_design_rows(worlds, seed, path)?];
                 let paths: Vec<&str> = experiment.axes().map(|axis| axis.path.as_str()).collect();
-                check_rows(rows, &settings, &paths, path)?;
+                check_design_rows(rows, &settings, &paths, path)?;
                 let (section, inputs) = if is_levers { (levers, 0..n_levers) } else { (worlds, n_levers..n_axes) };
                 let samples = section.design.samples_of(&section.axes, seed).unwrap_or_default();
                 let way = if matches!(section.design, Design::Morris(_)) { Way::Walks(samples) } else { Way::Blocks };
@@ -80,12 +80,12 @@ const RERUN_HINT: &str = "`folkmoot sweep EXPERIMENT --force` recreates the tabl
 
 type DesignRows = Vec<Vec<Value>>;
 
-fn settings(section: &Section, seed: u64, path: &Path) -> Result<DesignRows, Error> {
+fn section_design_rows(section: &Section, seed: u64, path: &Path) -> Result<DesignRows, Error> {
     section.design.settings(&section.axes, seed).map_err(|(found, _)| refusal(path, found, "the design of the sweep", RERUN_HINT))
 }
 
 /// Each setting of the levers meets each world; refuses rows that say otherwise.
-fn check_rows(rows: &[&[String]], [levers, worlds]: &[DesignRows; 2], paths: &[&str], path: &Path) -> Result<(), Error> {
+fn check_design_rows(rows: &[&[String]], [levers, worlds]: &[DesignRows; 2], paths: &[&str], path: &Path) -> Result<(), Error> {
     let all = levers.len() * worlds.len();
     if rows.len() != all {
         let found = format!("{} of its {all} rows", rows.len());

@@ -14,18 +14,18 @@ pub struct Job {
 /// The runs of one round: replicate by replicate, each at every point that takes part.
 #[derive(Clone, Debug)]
 pub struct Round {
-    from: u64,
-    to: u64,
+    first_replicate: u64,
+    end_replicate: u64,
     /// The first runs, counted from replicate 0. The others are the same again, so many replicates later.
-    turn: Vec<Job>,
-    cycle_length: u64,
+    cycle_jobs: Vec<Job>,
+    replicates_per_cycle: u64,
 }
 
 impl Round {
     /// Replicates `from` to `to`, the last not included, of these points.
     pub fn of(points: Vec<u32>, from: u64, to: u64) -> Round {
-        let turn = points.into_iter().map(|point| Job { point, replicate: 0 }).collect();
-        Round { from, to, turn, cycle_length: 1 }
+        let cycle_jobs = points.into_iter().map(|point| Job { point, replicate: 0 }).collect();
+        Round { first_replicate: from, end_replicate: to, cycle_jobs, replicates_per_cycle: 1 }
     }
 
     /// The part of `to` replicates of `points` points that is this one's: they are dealt to the parts one after the other, moved on by
@@ -36,20 +36,28 @@ impl Round {
             let points = (first..points).step_by(shard.of as usize);
             points.map(move |point| Job { point: point as u32, replicate: replicate as u32 })
         };
-        Round { from: 0, to, turn: (0..shard.of).flat_map(of_replicate).collect(), cycle_length: shard.of }
+        Round {
+            first_replicate: 0,
+            end_replicate: to,
+            cycle_jobs: (0..shard.of).flat_map(of_replicate).collect(),
+            replicates_per_cycle: shard.of,
+        }
     }
 
     /// Runs of the round.
     pub fn len(&self) -> u64 {
-        let (turns, rest) = ((self.to - self.from) / self.cycle_length, (self.to - self.from) % self.cycle_length);
-        turns * self.turn.len() as u64 + self.turn.partition_point(|job| u64::from(job.replicate) < rest) as u64
+        let (turns, rest) = (
+            (self.end_replicate - self.first_replicate) / self.replicates_per_cycle,
+            (self.end_replicate - self.first_replicate) % self.replicates_per_cycle,
+        );
+        turns * self.cycle_jobs.len() as u64 + self.cycle_jobs.partition_point(|job| u64::from(job.replicate) < rest) as u64
     }
 
     /// The `idx`-th run, from 0.
     pub fn job(&self, idx: u64) -> Job {
-        let n = self.turn.len() as u64;
-        let Job { point, replicate } = self.turn[(idx % n) as usize];
-        let replicate = self.from + idx / n * self.cycle_length + u64::from(replicate);
+        let n = self.cycle_jobs.len() as u64;
+        let Job { point, replicate } = self.cycle_jobs[(idx % n) as usize];
+        let replicate = self.first_replicate + idx / n * self.replicates_per_cycle + u64::from(replicate);
         Job { point, replicate: u32::try_from(replicate).expect("replicates are counted in u32") }
     }
 }

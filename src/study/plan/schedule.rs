@@ -25,49 +25,49 @@ impl Plan {
 pub struct Schedule<'p> {
     plan: &'p Plan,
     /// Column of the target, and what kind of number it is.
-    target: Option<(usize, Kind)>,
-    round: Round,
+    target_column: Option<(usize, Kind)>,
+    current_round: Round,
     /// Runs of it that are done.
-    done: u64,
+    n_done_in_round: u64,
     /// Replicates that each point is run so far, or in this round; `None` for one that needs no more, or is another part's.
     replicate_goals: Vec<Option<u64>>,
     /// Values of the target, point by point.
-    values: Vec<Vec<f64>>,
+    target_values: Vec<Vec<f64>>,
     /// Whether the interval was short at the last look.
-    short: Vec<bool>,
+    precise: Vec<bool>,
     /// Points that ran out of replicates first.
-    not_reached: usize,
+    n_targets_missed: usize,
     /// Points of the rows so far.
-    order: Vec<u32>,
+    point_of_row: Vec<u32>,
 }
 
 impl<'p> Schedule<'p> {
     /// The first round.
     pub fn new(plan: &'p Plan, shard: Option<Shard>) -> Schedule<'p> {
         let n = plan.points.len();
-        let (first, target) = match &plan.replicates {
+        let (first, target_column) = match &plan.replicates {
             Replicates::Fixed(n) => (*n, None),
-            Replicates::Until(target) => {
-                let column = plan.column(&target.metric).expect("the metric was looked up when the plan was made");
-                (target.min, Some((column, plan.columns[column].unit.kind())))
+            Replicates::Until(target_column) => {
+                let column = plan.column(&target_column.metric).expect("the metric was looked up when the plan was made");
+                (target_column.min, Some((column, plan.columns[column].unit.kind())))
             }
         };
         // With a target, whole points are dealt out.
         let is_ours = |point: &u32| shard.is_none_or(|shard| u64::from(*point) % shard.of == shard.number);
-        let round = match shard {
-            Some(shard) if target.is_none() => Round::for_shard(n as u64, shard, first),
+        let current_round = match shard {
+            Some(shard) if target_column.is_none() => Round::for_shard(n as u64, shard, first),
             _ => Round::of((0..n as u32).filter(is_ours).collect(), 0, first),
         };
         Schedule {
             plan,
-            target,
-            round,
-            done: 0,
+            target_column,
+            current_round,
+            n_done_in_round: 0,
             replicate_goals: (0..n as u32).map(|point| is_ours(&point).then_some(first)).collect(),
-            values: vec![Vec::new(); n],
-            short: vec![false; n],
-            not_reached: 0,
-            order: Vec::new(),
+            target_values: vec![Vec::new(); n],
+            precise: vec![false; n],
+            n_targets_missed: 0,
+            point_of_row: Vec::new(),
         }
     }
 
@@ -78,39 +78,39 @@ impl<'p> Schedule<'p> {
 
     /// The round at hand.
     pub fn round(&self) -> &Round {
-        &self.round
+        &self.current_round
     }
 
     /// Runs of this round that are done.
     pub fn done(&self) -> u64 {
-        self.done
+        self.n_done_in_round
     }
 
     /// Whether this round is done.
     fn is_round_done(&self) -> bool {
-        self.done == self.round.len()
+        self.n_done_in_round == self.current_round.len()
     }
 
     /// The point of each row so far.
     pub fn order(&self) -> &[u32] {
-        &self.order
+        &self.point_of_row
     }
 
     /// Points whose interval stayed longer than the target.
     pub fn not_reached(&self) -> usize {
-        self.not_reached
+        self.n_targets_missed
     }
 
     /// The column of the target.
     pub fn target(&self) -> Option<usize> {
-        self.target.map(|(column, _)| column)
+        self.target_column.map(|(column, _)| column)
     }
 
     /// Takes note of the row that has its turn, by its point and its value of the target.
     pub fn see(&mut self, point: usize, target: Option<f64>) {
-        self.done += 1;
-        self.order.push(point as u32);
-        self.values[point].extend(target);
+        self.n_done_in_round += 1;
+        self.point_of_row.push(point as u32);
+        self.target_values[point].extend(target);
     }
 
     /// Takes note of the run that has its turn.
@@ -122,7 +122,7 @@ impl<'p> Schedule<'p> {
     pub fn accept(&mut self, run: &Run) -> bool {
         let has_more = !self.is_round_done() || self.next_round();
         let is_due = |job: Job| job.point as usize == run.point && u64::from(job.replicate) == run.replicate;
-        let accepted = has_more && is_due(self.round.job(self.done));
+        let accepted = has_more && is_due(self.current_round.job(self.n_done_in_round));
         if accepted {
             self.see_run(run);
         }
@@ -132,11 +132,11 @@ impl<'p> Schedule<'p> {
     /// Lays out the next round once this one is done; `false` if there is none.
     pub fn next_round(&mut self) -> bool {
         assert!(self.is_round_done(), "a round is looked at when it is done");
-        let (Replicates::Until(target), Some((_, kind))) = (&self.plan.replicates, self.target) else { return false };
+        let (Replicates::Until(target), Some((_, kind))) = (&self.plan.replicates, self.target_column) else { return false };
         let (mut points, mut stretch) = (Vec::new(), None);
         for point in 0..self.replicate_goals.len() {
             let Some(so_far) = self.replicate_goals[point] else { continue };
-            self.replicate_goals[point] = match target.look(so_far, &self.values[point], kind, &mut self.short[point]) {
+            self.replicate_goals[point] = match target.look(so_far, &self.target_values[point], kind, &mut self.precise[point]) {
                 Look::More(goal) => {
                     stretch = Some((so_far, goal));
                     points.push(point as u32);
@@ -144,13 +144,13 @@ impl<'p> Schedule<'p> {
                 }
                 Look::Enough => None,
                 Look::NotReached => {
-                    self.not_reached += 1;
+                    self.n_targets_missed += 1;
                     None
                 }
             };
         }
         let Some((from, to)) = stretch else { return false };
-        (self.round, self.done) = (Round::of(points, from, to), 0);
+        (self.current_round, self.n_done_in_round) = (Round::of(points, from, to), 0);
         true
     }
 }

@@ -59,7 +59,7 @@ pub fn read_section(document: &mut Document, name: &str, folder: &Path) -> Resul
             let problem = document.problem(Some(axis.span.clone()), "a `table` design cannot be combined with other axes");
             return Err(problem.hint("name the path in the table's header").into());
         }
-        read_table(&folder.join(file), document, &mut section)?;
+        read_csv_design(&folder.join(file), document, &mut section)?;
     }
     for axis in &section.axes {
         if let Some((key, why)) = RESERVED_KEYS.iter().find(|(key, _)| *key == axis.path) {
@@ -80,7 +80,7 @@ pub fn read_section(document: &mut Document, name: &str, folder: &Path) -> Resul
 ///
 /// # Errors
 /// As [`PointTable::read`].
-fn read_table(path: &Path, document: &mut Document, section: &mut Section) -> Result<(), Problems> {
+fn read_csv_design(path: &Path, document: &mut Document, section: &mut Section) -> Result<(), Problems> {
     let shown = path.display().to_string();
     if !path.exists() {
         let problem = document.problem(section.span.clone(), format!("expected a table, found nothing at `{shown}`"));

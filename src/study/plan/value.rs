@@ -40,7 +40,7 @@ pub fn all_shown<'v>(paths: &[&str], values: impl Iterator<Item = &'v Value>) ->
 }
 
 /// The one of some values at a place between 0 and 1.
-pub(super) fn at(place: f64, values: &[Value]) -> Value {
+pub(super) fn value_at_quantile(place: f64, values: &[Value]) -> Value {
     values[((place * values.len() as f64) as usize).min(values.len() - 1)].clone()
 }
 
@@ -70,7 +70,7 @@ pub struct Notation {
 
 impl Notation {
     /// Returns the value at a place between 0 and 1 of a uniform distribution. All whole numbers within the bounds are equally likely.
-    pub(super) fn uniform(&self, [low, high]: [f64; 2], place: f64) -> Value {
+    pub(super) fn quantile(&self, [low, high]: [f64; 2], place: f64) -> Value {
         let (first, last) = ((low - 1e-9).ceil(), (high + 1e-9).floor());
         match self.whole && first <= last {
             true => self.value((first + ((last - first + 1.0) * place).floor()).min(last)),

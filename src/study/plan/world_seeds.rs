@@ -18,8 +18,8 @@ const SEED_HEX_DIGITS: usize = 13;
 
 /// Seeds of the points of an experiment, by setting of levers or by world; none where all points share the scenario's.
 pub struct Seeds {
-    levers: Vec<u64>,
-    worlds: Vec<u64>,
+    lever_row_seeds: Vec<u64>,
+    world_row_seeds: Vec<u64>,
 }
 
 impl Seeds {
@@ -31,14 +31,14 @@ impl Seeds {
         };
         let has_worlds = !experiment.worlds.axes.is_empty();
         Seeds {
-            levers: own(&experiment.levers, levers, !has_worlds && experiment.levers.design.samples()),
-            worlds: own(&experiment.worlds, worlds, has_worlds),
+            lever_row_seeds: own(&experiment.levers, levers, !has_worlds && experiment.levers.design.samples()),
+            world_row_seeds: own(&experiment.worlds, worlds, has_worlds),
         }
     }
 
     /// The seed of a point, by the numbers of its setting and of its world; `None` for the experiment's or its axis'.
     pub fn at(&self, lever: usize, world: usize) -> Option<u64> {
-        self.worlds.get(world).or(self.levers.get(lever)).copied()
+        self.world_row_seeds.get(world).or(self.lever_row_seeds.get(lever)).copied()
     }
 }
 

@@ -7,7 +7,7 @@ use std::ops::Range;
 use std::sync::atomic::AtomicBool;
 
 /// Replicates that are run as one job, in the same buffers.
-const BATCH: u64 = 25;
+const REPLICATES_PER_JOB: u64 = 25;
 
 /// Several scenarios to run with common random numbers, keeping the results in memory.
 pub struct Ensemble<'a> {
@@ -28,14 +28,14 @@ impl Ensemble<'_> {
     /// When there is not enough memory, or no thread can be started.
     pub fn rows(&self, stop: &AtomicBool, mut done: impl FnMut()) -> Result<Option<Vec<Vec<Run>>>, Error> {
         let Range { start, end } = self.replicates;
-        let batches = (end - start).div_ceil(BATCH);
+        let batches = (end - start).div_ceil(REPLICATES_PER_JOB);
         let jobs = batches * self.scenarios.len() as u64;
         let bytes = self.scenarios.iter().map(|scenario| scenario.demand.bytes()).fold(0.0, f64::max);
         let pool = Pool::start(self.threads, jobs, bytes, stop)?;
         let batch = |job: u64| {
-            let (point, from) = ((job / batches) as usize, start + job % batches * BATCH);
+            let (point, from) = ((job / batches) as usize, start + job % batches * REPLICATES_PER_JOB);
             let mut worker = Worker::new(self.scenarios[point], stop).without_series().with_metrics(self.metrics);
-            (from..end.min(from + BATCH)).map(|replicate| Some(Run { point, ..worker.run(replicate)? })).collect()
+            (from..end.min(from + REPLICATES_PER_JOB)).map(|replicate| Some(Run { point, ..worker.run(replicate)? })).collect()
         };
         let mut rows = vec![Vec::new(); self.scenarios.len()];
         let take = |runs: Vec<Run>| {

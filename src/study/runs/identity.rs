@@ -63,11 +63,11 @@ fn strip_replicates_key(resolved: &str) -> String {
 
 /// Identity of one run: 16 hexadecimal digits of point, replicate and model version.
 pub fn run_id(point: &str, replicate: u64) -> String {
-    run_id_in(MODEL_VERSION, point, replicate)
+    run_id_for_version(MODEL_VERSION, point, replicate)
 }
 
 /// The id that a run has under the given model version.
-pub(crate) fn run_id_in(model_version: &str, point: &str, replicate: u64) -> String {
+pub(crate) fn run_id_for_version(model_version: &str, point: &str, replicate: u64) -> String {
     seal(&format!("{point} {replicate} {model_version}"))
 }
 

@@ -18,10 +18,10 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
 
 /// Answers that may wait for their turn.
-const WINDOW: u64 = 256;
+const MAX_BUFFERED_RESULTS: u64 = 256;
 
 /// How far the jobs being started may run ahead of the one handed on, jobs; shuffling moves a job by less than that.
-const MAX_JOBS_AHEAD: u64 = WINDOW / 2;
+const MAX_JOBS_AHEAD: u64 = MAX_BUFFERED_RESULTS / 2;
 
 /// In which order jobs are started. It can change no result; that is what the second one is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,7 +36,7 @@ pub enum Order {
 #[derive(Debug)]
 pub struct Pool<'a> {
     threads: ThreadPool,
-    order: Order,
+    job_order: Order,
     stop: &'a AtomicBool,
 }
 
@@ -50,13 +50,13 @@ impl<'a> Pool<'a> {
     /// When this machine has no thread to spare, or not the memory for one.
     pub fn start(threads: usize, jobs: u64, bytes: f64, stop: &'a AtomicBool) -> Result<Pool<'a>, Error> {
         let most = usize::try_from(jobs).unwrap_or(usize::MAX).clamp(1, threads.max(1));
-        Ok(Pool { threads: machine::threads(machine::threads_fitting_memory(most, bytes)?)?, order: Order::Plan, stop })
+        Ok(Pool { threads: machine::threads(machine::threads_fitting_memory(most, bytes)?)?, job_order: Order::Plan, stop })
     }
 
     /// The same with jobs started in this order.
     #[must_use]
     pub fn ordered(self, order: Order) -> Pool<'a> {
-        Pool { order, ..self }
+        Pool { job_order: order, ..self }
     }
 
     /// How many threads work.
@@ -117,7 +117,7 @@ pub fn in_order_within<T: Send, W: FnMut(u64) -> Option<T>, E>(
             });
         }
         let taken = desk.deliver_in_order(take);
-        desk.update_and_notify(|state| state.closed = true);
+        desk.update_and_notify(|state| state.is_closed = true);
         taken
     })
 }
@@ -125,92 +125,92 @@ pub fn in_order_within<T: Send, W: FnMut(u64) -> Option<T>, E>(
 /// What the threads share.
 struct Dispatcher<T> {
     jobs: Range<u64>,
-    ahead: u64,
+    max_jobs_ahead: u64,
     state: Mutex<Queue<T>>,
-    changed: Condvar,
+    state_changed: Condvar,
 }
 
 struct Queue<T> {
     /// Jobs started.
-    claimed: u64,
+    n_claimed: u64,
     /// Jobs handed on.
-    handed_on: u64,
+    n_delivered: u64,
     /// Answers that wait for their turn, by position.
-    waiting: BTreeMap<u64, T>,
+    pending: BTreeMap<u64, T>,
     /// No job may be started any more.
-    closed: bool,
+    is_closed: bool,
     /// Threads that may still answer.
-    working: usize,
+    n_working: usize,
 }
 
 impl<T> Dispatcher<T> {
-    fn new(jobs: Range<u64>, working: usize, ahead: u64) -> Dispatcher<T> {
-        let state = Queue { claimed: 0, handed_on: 0, waiting: BTreeMap::new(), closed: false, working };
-        Dispatcher { jobs, ahead, state: Mutex::new(state), changed: Condvar::new() }
+    fn new(jobs: Range<u64>, n_working: usize, max_jobs_ahead: u64) -> Dispatcher<T> {
+        let state = Queue { n_claimed: 0, n_delivered: 0, pending: BTreeMap::new(), is_closed: false, n_working };
+        Dispatcher { jobs, max_jobs_ahead, state: Mutex::new(state), state_changed: Condvar::new() }
     }
 
-    fn len(&self) -> u64 {
+    fn n_jobs(&self) -> u64 {
         self.jobs.end.saturating_sub(self.jobs.start)
     }
 
     /// A panic elsewhere leaves the state whole: nothing under the lock panics.
-    fn lock(&self) -> MutexGuard<'_, Queue<T>> {
+    fn lock_state(&self) -> MutexGuard<'_, Queue<T>> {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    fn wait<'g>(&self, state: MutexGuard<'g, Queue<T>>) -> MutexGuard<'g, Queue<T>> {
-        self.changed.wait(state).unwrap_or_else(PoisonError::into_inner)
+    fn wait_for_change<'g>(&self, state: MutexGuard<'g, Queue<T>>) -> MutexGuard<'g, Queue<T>> {
+        self.state_changed.wait(state).unwrap_or_else(PoisonError::into_inner)
     }
 
     fn run_jobs(&self, pool: &Pool, worker: &mut impl FnMut(u64) -> Option<T>) {
         while let Some(position) = self.claim_job(pool) {
             let answer = worker(self.jobs.start + position);
             self.update_and_notify(|state| {
-                state.closed |= answer.is_none();
-                state.waiting.extend(answer.map(|answer| (position, answer)));
+                state.is_closed |= answer.is_none();
+                state.pending.extend(answer.map(|answer| (position, answer)));
             });
         }
     }
 
     /// The next position to work on; `None` when there is none left, or no more shall be started.
     fn claim_job(&self, pool: &Pool) -> Option<u64> {
-        let mut state = self.lock();
+        let mut state = self.lock_state();
         loop {
-            if state.closed || state.claimed == self.len() || pool.stop.load(Ordering::Relaxed) {
+            if state.is_closed || state.n_claimed == self.n_jobs() || pool.stop.load(Ordering::Relaxed) {
                 return None;
             }
-            if state.claimed < state.handed_on + self.ahead {
-                let claimed = state.claimed;
-                state.claimed += 1;
-                return Some(job_position(claimed, self.len(), pool.order));
+            if state.n_claimed < state.n_delivered + self.max_jobs_ahead {
+                let claimed = state.n_claimed;
+                state.n_claimed += 1;
+                return Some(job_position(claimed, self.n_jobs(), pool.job_order));
             }
-            state = self.wait(state);
+            state = self.wait_for_change(state);
         }
     }
 
     fn deliver_in_order<E>(&self, mut take: impl FnMut(T) -> Result<(), E>) -> Result<u64, E> {
-        let mut state = self.lock();
-        while state.handed_on < self.len() {
-            let turn = state.handed_on;
-            if let Some(answer) = state.waiting.remove(&turn) {
+        let mut state = self.lock_state();
+        while state.n_delivered < self.n_jobs() {
+            let turn = state.n_delivered;
+            if let Some(answer) = state.pending.remove(&turn) {
                 drop(state);
                 take(answer)?;
-                state = self.lock();
-                state.handed_on += 1;
-                self.changed.notify_all();
-            } else if state.working == 0 {
+                state = self.lock_state();
+                state.n_delivered += 1;
+                self.state_changed.notify_all();
+            } else if state.n_working == 0 {
                 break;
             } else {
-                state = self.wait(state);
+                state = self.wait_for_change(state);
             }
         }
-        Ok(state.handed_on)
+        Ok(state.n_delivered)
     }
 
     /// Changes the state and tells all who wait for that.
     fn update_and_notify(&self, change: impl FnOnce(&mut Queue<T>)) {
-        change(&mut self.lock());
-        self.changed.notify_all();
+        change(&mut self.lock_state());
+        self.state_changed.notify_all();
     }
 }
 
@@ -219,7 +219,7 @@ struct WorkerExitGuard<'d, T>(&'d Dispatcher<T>);
 
 impl<T> Drop for WorkerExitGuard<'_, T> {
     fn drop(&mut self) {
-        self.0.update_and_notify(|state| state.working -= 1);
+        self.0.update_and_notify(|state| state.n_working -= 1);
     }
 }
 
@@ -283,7 +283,7 @@ mod tests {
             Ok::<(), ()>(())
         });
         assert_eq!(taken, Ok(5000));
-        assert!(most.into_inner() <= WINDOW);
+        assert!(most.into_inner() <= MAX_BUFFERED_RESULTS);
     }
 
     #[test]

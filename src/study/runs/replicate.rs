@@ -66,34 +66,34 @@ pub struct Run {
 /// Reporting dates: one every `report_every`, the first after that time, and the last day.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Dates {
-    len: u32,
+    n_dates: u32,
     /// Days between two.
-    every: f64,
+    interval_days: f64,
     /// The last day.
-    last: f64,
+    last_day: f64,
 }
 
 impl Dates {
     /// Those of a scenario; none of one that is too large to be run.
     pub fn of(scenario: &Scenario) -> Dates {
-        let (every, last) = (scenario.clock.days(scenario.report_every), scenario.clock.days(scenario.horizon));
-        let len = if scenario.too_large.is_some() { 0 } else { scenario.horizon.0.div_ceil(scenario.report_every.0.max(1)) };
-        Dates { len, every, last }
+        let (interval_days, last_day) = (scenario.clock.days(scenario.report_every), scenario.clock.days(scenario.horizon));
+        let n_dates = if scenario.too_large.is_some() { 0 } else { scenario.horizon.0.div_ceil(scenario.report_every.0.max(1)) };
+        Dates { n_dates, interval_days, last_day }
     }
 
     /// How many there are.
     pub fn len(self) -> usize {
-        self.len as usize
+        self.n_dates as usize
     }
 
     /// Whether there are none.
     pub fn is_empty(self) -> bool {
-        self.len == 0
+        self.n_dates == 0
     }
 
     /// Each in days since the start.
     pub fn days(self) -> impl Iterator<Item = f64> + Clone {
-        (1..=self.len).map(move |n| (f64::from(n) * self.every).min(self.last))
+        (1..=self.n_dates).map(move |n| (f64::from(n) * self.interval_days).min(self.last_day))
     }
 }
 
@@ -103,42 +103,42 @@ pub struct Worker<'s> {
     columns: Columns,
     stop: &'s AtomicBool,
     /// Numbers of the columns that have a value at reporting dates; `None` for one that others have.
-    dated: Vec<Option<usize>>,
+    series_columns: Vec<Option<usize>>,
     /// The same for the metrics that are kept, where not all are.
-    selection: Option<Vec<Option<usize>>>,
-    limit: Option<Duration>,
-    counts_stages: bool,
-    scratch: Option<Scratch<'s>>,
+    selected_columns: Option<Vec<Option<usize>>>,
+    time_limit: Option<Duration>,
+    collects_stage_totals: bool,
+    scratch: Option<Buffers<'s>>,
 }
 
 /// Buffers that go from one replicate to the next.
-struct Scratch<'s> {
+struct Buffers<'s> {
     simulation: Simulation<'s>,
     /// The same replicate with nobody leaning towards funders, where their pull is measured.
-    twin: Option<Simulation<'s>>,
+    unswayed_twin: Option<Simulation<'s>>,
     record: Record<'s>,
 }
 
-impl<'s> Scratch<'s> {
-    fn new(scenario: &'s Scenario, replicate: u64) -> Scratch<'s> {
-        let twin = scenario.unmoved.as_deref().map(|unmoved| Simulation::new(unmoved, replicate));
-        Scratch { simulation: Simulation::new(scenario, replicate), twin, record: Record::new(scenario) }
+impl<'s> Buffers<'s> {
+    fn new(scenario: &'s Scenario, replicate: u64) -> Buffers<'s> {
+        let unswayed_twin = scenario.unmoved.as_deref().map(|unmoved| Simulation::new(unmoved, replicate));
+        Buffers { simulation: Simulation::new(scenario, replicate), unswayed_twin, record: Record::new(scenario) }
     }
 
     fn reset(&mut self, replicate: u64) {
         self.simulation.reset(replicate);
-        self.twin.iter_mut().for_each(|twin| twin.reset(replicate));
+        self.unswayed_twin.iter_mut().for_each(|twin| twin.reset(replicate));
         self.record.reset();
     }
 
     fn step(&mut self) -> bool {
-        let Scratch { simulation, twin, record } = self;
+        let Buffers { simulation, unswayed_twin, record } = self;
         let stepped = simulation.step();
         if stepped {
             record.observe(simulation.world(), simulation.events());
-            if let Some(twin) = twin {
-                twin.step();
-                record.observe_twin(simulation.world(), twin.world());
+            if let Some(unswayed_twin) = unswayed_twin {
+                unswayed_twin.step();
+                record.observe_twin(simulation.world(), unswayed_twin.world());
             }
         }
         stepped
@@ -149,8 +149,18 @@ impl<'s> Worker<'s> {
     /// A worker for one thread. It gives up the run at hand when `stop` turns true.
     pub fn new(scenario: &'s Scenario, stop: &'s AtomicBool) -> Worker<'s> {
         let columns = Columns::of(scenario);
-        let dated = columns.all().enumerate().filter(|(_, column)| column.has_series()).map(|(number, _)| Some(number)).collect();
-        Worker { scenario, columns, stop, dated, selection: None, limit: None, counts_stages: false, scratch: None }
+        let series_columns =
+            columns.all().enumerate().filter(|(_, column)| column.has_series()).map(|(number, _)| Some(number)).collect();
+        Worker {
+            scenario,
+            columns,
+            stop,
+            series_columns,
+            selected_columns: None,
+            time_limit: None,
+            collects_stage_totals: false,
+            scratch: None,
+        }
     }
 
     /// The same without values at reporting dates.
@@ -162,26 +172,26 @@ impl<'s> Worker<'s> {
     /// The same with values of these columns at reporting dates, by their numbers; `None` stands for one that this scenario lacks.
     #[must_use]
     pub fn with_series(self, dated: Vec<Option<usize>>) -> Worker<'s> {
-        Worker { dated, ..self }
+        Worker { series_columns: dated, ..self }
     }
 
     /// The same keeping only the metrics of these ids, in this order; one that this scenario lacks has no value.
     #[must_use]
     pub fn with_metrics(self, ids: &[String]) -> Worker<'s> {
         let numbers = ids.iter().map(|id| self.columns.all().position(|column| column.id == *id)).collect();
-        Worker { selection: Some(numbers), ..self }
+        Worker { selected_columns: Some(numbers), ..self }
     }
 
     /// The same, counting what each stage does or not.
     #[must_use]
     pub fn with_stages(self, counts_stages: bool) -> Worker<'s> {
-        Worker { counts_stages, ..self }
+        Worker { collects_stage_totals: counts_stages, ..self }
     }
 
     /// The same with at most so much time for each run. The clock is read after every tick: one that has begun is not cut short.
     #[must_use]
     pub fn with_limit(self, limit: Option<Duration>) -> Worker<'s> {
-        Worker { limit, ..self }
+        Worker { time_limit: limit, ..self }
     }
 
     /// Runs one replicate; `None` if it was given up.
@@ -196,12 +206,12 @@ impl<'s> Worker<'s> {
             replicate,
             status: Status::Ok,
             metrics: vec![None; self.columns.all().len()],
-            series: vec![None; self.dated.len() * Dates::of(self.scenario).len()],
+            series: vec![None; self.series_columns.len() * Dates::of(self.scenario).len()],
             stages: Vec::new(),
             note: String::new(),
         };
         let mut run = run_catching_panics(&blank, |run| self.simulate(run, watch))?;
-        if let Some(numbers) = &self.selection {
+        if let Some(numbers) = &self.selected_columns {
             run.metrics = numbers.iter().map(|number| run.metrics[(*number)?]).collect();
         }
         Some(run)
@@ -213,21 +223,21 @@ impl<'s> Worker<'s> {
         if let Some(problem) = &self.scenario.too_large {
             return Some((Status::TooLarge, problem.message.clone()));
         }
-        let clock = self.limit.map(|limit| (Stopwatch::start(), limit));
+        let clock = self.time_limit.map(|limit| (Stopwatch::start(), limit));
         let mut kept = self.scratch.take();
         kept.iter_mut().for_each(|scratch| scratch.reset(run.replicate));
-        let mut scratch = kept.unwrap_or_else(|| Scratch::new(self.scenario, run.replicate));
+        let mut scratch = kept.unwrap_or_else(|| Buffers::new(self.scenario, run.replicate));
         let every = self.scenario.report_every.0.max(1);
         let mut series = run.series.iter_mut();
         let mut ticks = 0;
-        let mut ledger = self.counts_stages.then(|| StageLedger::new(self.scenario));
+        let mut ledger = self.collects_stage_totals.then(|| StageLedger::new(self.scenario));
         while scratch.step() {
             ledger.iter_mut().for_each(|ledger| ledger.observe(scratch.simulation.world()));
             watch(scratch.simulation.world(), scratch.simulation.events());
             ticks += 1;
             if ticks % every == 0 || ticks == self.scenario.horizon.0 {
                 let value = |number: &Option<usize>| self.columns.at((*number)?).at_date(&scratch.record);
-                self.dated.iter().zip(&mut series).for_each(|(number, place)| *place = value(number));
+                self.series_columns.iter().zip(&mut series).for_each(|(number, place)| *place = value(number));
             }
             if self.stop.load(Ordering::Relaxed) {
                 return None;
@@ -251,7 +261,7 @@ impl<'s> Worker<'s> {
     fn non_finite_note(&self, run: &Run) -> Option<String> {
         let bad = |value: &Option<f64>| value.is_some_and(|value| !value.is_finite());
         let of_run = run.metrics.iter().position(bad);
-        let of_series = || self.dated[run.series.iter().position(bad)? % self.dated.len()];
+        let of_series = || self.series_columns[run.series.iter().position(bad)? % self.series_columns.len()];
         of_run.or_else(of_series).map(|number| format!("`{}` is not a finite number", self.columns.at(number).id))
     }
 }

@@ -27,7 +27,7 @@ impl Amendment {
 
     /// Applies the change and removes the adversary; `None` if the result is invalid. Drafting defects count as warnings, except for a
     /// seat that decides alone, which may be intended.
-    pub(super) fn apply(&self, scenario: &Scenario) -> Option<Variant> {
+    pub(super) fn apply_to_scenario(&self, scenario: &Scenario) -> Option<Variant> {
         let mut variant = Variant::new(scenario, &[&self.edits[..], &[("adversary".to_owned(), NONE.to_owned())]].concat())?;
         let defects = drafting::at_the_start(&variant.scenario);
         variant.n_warnings += defects.iter().filter(|defect| defect.flaw != Flaw::DecisiveSeat).count();
@@ -35,7 +35,7 @@ impl Amendment {
     }
 
     /// Both; `None` if they change the same rule.
-    pub(super) fn and(&self, other: &Amendment) -> Option<Amendment> {
+    pub(super) fn combine_with(&self, other: &Amendment) -> Option<Amendment> {
         let mut edits = [&self.edits[..], &other.edits].concat();
         edits.sort();
         let is_one_rule = edits.windows(2).any(|pair| pair[0].0 == pair[1].0);
@@ -45,7 +45,7 @@ impl Amendment {
 
 /// Which changes are drafted.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Scope {
+enum AmendmentScope {
     /// Those that may keep an adversary out.
     Safeguards,
     /// Those too that make deciding easier.
@@ -57,29 +57,34 @@ enum Scope {
 pub fn single_changes(scenario: &Scenario) -> Vec<(Amendment, Scenario)> {
     let Some(baseline) = Variant::new(scenario, &[]) else { return Vec::new() };
     let before = &baseline.scenario;
-    let by_kind = for_each_kind(before, ["for ", ", "], |kind| stage_changes(before, kind, Scope::BothWays));
-    distinct_variants(before, [by_kind, meeting_changes(before, Scope::BothWays), admission_changes(before)].concat(), |draft| {
-        let is_number = draft.edits.iter().all(|(_, value)| value.trim_matches(['"', '%']).parse::<f64>().is_ok());
-        Variant::new(scenario, &draft.edits).filter(|variant| is_number || variant.is_advisable(&baseline))
-    })
+    let by_kind = draft_for_each_kind(before, ["for ", ", "], |kind| stage_changes(before, kind, AmendmentScope::BothWays));
+    distinct_variants(
+        before,
+        [by_kind, meeting_changes(before, AmendmentScope::BothWays), admission_changes(before)].concat(),
+        |draft| {
+            let is_number = draft.edits.iter().all(|(_, value)| value.trim_matches(['"', '%']).parse::<f64>().is_ok());
+            Variant::new(scenario, &draft.edits).filter(|variant| is_number || variant.is_advisable(&baseline))
+        },
+    )
 }
 
 /// Every amendment that changes something, with the rules that it gives.
 ///
 /// * `ring`: the insiders of the worst hole. A body that is theirs is given no more to say.
 pub fn all(scenario: &Scenario, ring: &InsidersFile) -> Vec<(Amendment, Scenario)> {
-    let Some(baseline) = Amendment::default().apply(scenario) else { return Vec::new() };
+    let Some(baseline) = Amendment::default().apply_to_scenario(scenario) else { return Vec::new() };
     let before = &baseline.scenario;
-    let by_kind = for_each_kind(before, ["", ": "], |kind| {
-        [kind_changes(before, kind), stage_changes(before, kind, Scope::Safeguards)].concat()
+    let by_kind = draft_for_each_kind(before, ["", ": "], |kind| {
+        [decision_kind_changes(before, kind), stage_changes(before, kind, AmendmentScope::Safeguards)].concat()
     });
     let drafts =
-        [admission_changes(before), by_kind, meeting_changes(before, Scope::Safeguards), added_stages(before, ring)].concat();
-    distinct_variants(before, drafts, |draft| draft.apply(before).filter(|variant| variant.is_advisable(&baseline)))
+        [admission_changes(before), by_kind, meeting_changes(before, AmendmentScope::Safeguards), added_stages(before, ring)]
+            .concat();
+    distinct_variants(before, drafts, |draft| draft.apply_to_scenario(before).filter(|variant| variant.is_advisable(&baseline)))
 }
 
 /// Drafts changes for every kind of decision. If there are several kinds, each description names its kind between `open` and `close`.
-fn for_each_kind(scenario: &Scenario, [open, close]: [&str; 2], draft: impl Fn(&Kind) -> Vec<Amendment>) -> Vec<Amendment> {
+fn draft_for_each_kind(scenario: &Scenario, [open, close]: [&str; 2], draft: impl Fn(&Kind) -> Vec<Amendment>) -> Vec<Amendment> {
     let labelled = |kind: &Kind| {
         let label = (scenario.kinds.len() > 1).then(|| format!("{open}{} decisions{close}", scenario.called(&kind.name)));
         draft(kind).into_iter().map(move |one| Amendment { words: label.clone().unwrap_or_default() + &one.words, ..one })
@@ -114,7 +119,7 @@ fn admission_changes(scenario: &Scenario) -> Vec<Amendment> {
 }
 
 /// A kind is kept to what honest people use it for.
-fn kind_changes(scenario: &Scenario, kind: &Kind) -> Vec<Amendment> {
+fn decision_kind_changes(scenario: &Scenario, kind: &Kind) -> Vec<Amendment> {
     let path = |key: &str| format!("decisions.{}.{key}", kind.name);
     let sources = || scenario.sources.iter().filter(|source| scenario.kinds[source.kind.idx()].name == kind.name);
     let mut drafts = Vec::new();
@@ -156,7 +161,7 @@ fn added_stages(scenario: &Scenario, ring: &InsidersFile) -> Vec<Amendment> {
 }
 
 /// Safeguards that some rules have: words, key and value.
-const SAFEGUARDS: [(&str, &str, &str); 9] = [
+const SAFEGUARD_EDITS: [(&str, &str, &str); 9] = [
     ("passing requires three quarters of all votes", "approval", "\"75%\""),
     ("passing requires half of all votes", "approval", "\"50%\""),
     ("passing requires a tenth of all votes", "approval", "\"10%\""),
@@ -169,14 +174,14 @@ const SAFEGUARDS: [(&str, &str, &str); 9] = [
 ];
 
 /// What else they may say, likewise.
-const ALTERNATIVES: [(&str, &str, &str); 4] = [
+const ALTERNATIVE_RULE_EDITS: [(&str, &str, &str); 4] = [
     ("a simple majority is enough", "majority", "\"half\""),
     ("passing requires three fifths of the votes for and against", "majority", "{ at_least = \"3/5\" }"),
     ("passing requires three quarters of the votes for and against", "majority", "{ at_least = \"3/4\" }"),
     ("there is no quorum", "quorum", NONE),
 ];
 
-fn stage_changes(scenario: &Scenario, kind: &Kind, scope: Scope) -> Vec<Amendment> {
+fn stage_changes(scenario: &Scenario, kind: &Kind, scope: AmendmentScope) -> Vec<Amendment> {
     let mut drafts = Vec::new();
     let path = |at: usize, key: &str| format!("decisions.{}.route.{}.{key}", kind.name, kind.route[at].name);
     for (at, stage) in kind.route.iter().enumerate() {
@@ -184,7 +189,7 @@ fn stage_changes(scenario: &Scenario, kind: &Kind, scope: Scope) -> Vec<Amendmen
             drafts.push(Amendment::new(format!("in the {} stage, {words}", scenario.called(&stage.name)), path, value));
         };
         let rule = path(at, &format!("{}.", stage.mechanism.key()));
-        SAFEGUARDS.iter().for_each(|(words, key, value)| add(words, format!("{rule}{key}"), value));
+        SAFEGUARD_EDITS.iter().for_each(|(words, key, value)| add(words, format!("{rule}{key}"), value));
         if stage.mechanism.asks() != Asks::Nothing && stage.decider != Decider::Nobody {
             add("the proposer is recused", path(at, "recuse"), "\"proposer\"");
             add("at most two proposals are considered at a time", path(at, "at_a_time"), "2");
@@ -193,15 +198,15 @@ fn stage_changes(scenario: &Scenario, kind: &Kind, scope: Scope) -> Vec<Amendmen
         let mut others = numbers(scenario, &rule, scope);
         // Half a majority is none.
         others.retain(|(_, own, _)| !own.starts_with(&format!("{rule}majority")));
-        if scope == Scope::BothWays {
-            ALTERNATIVES.iter().for_each(|(words, key, value)| add(words, format!("{rule}{key}"), value));
+        if scope == AmendmentScope::BothWays {
+            ALTERNATIVE_RULE_EDITS.iter().for_each(|(words, key, value)| add(words, format!("{rule}{key}"), value));
             let is_of_stage = |own: &str| !own.starts_with(&rule) && !own.starts_with(&path(at, "when."));
             others.extend(numbers(scenario, &path(at, ""), scope).into_iter().filter(|(_, own, _)| is_of_stage(own)));
         }
         others.into_iter().for_each(|(words, path, value)| add(&words, path, &value));
         // A limit is moved wherever it stands, or a gap would open.
         let Some(limit) = stage.guard.cost_above else { continue };
-        let higher = (scope == Scope::BothWays).then(|| Money(limit.0.saturating_mul(2)));
+        let higher = (scope == AmendmentScope::BothWays).then(|| Money(limit.0.saturating_mul(2)));
         for new in [2, 10].map(|part| Money(limit.0 / part)).into_iter().chain(higher) {
             let guards = kind
                 .route
@@ -217,7 +222,7 @@ fn stage_changes(scenario: &Scenario, kind: &Kind, scope: Scope) -> Vec<Amendmen
     drafts
 }
 
-fn meeting_changes(scenario: &Scenario, scope: Scope) -> Vec<Amendment> {
+fn meeting_changes(scenario: &Scenario, scope: AmendmentScope) -> Vec<Amendment> {
     let mut drafts = Vec::new();
     for body in scenario.bodies.iter().filter(|body| body.meets.is_some()) {
         let table = format!("{}.{}.meets.", if body.kind == BodyKind::Cell { "cells" } else { "bodies" }, body.name);
@@ -232,15 +237,15 @@ fn meeting_changes(scenario: &Scenario, scope: Scope) -> Vec<Amendment> {
 }
 
 /// Every number below a path, halved and doubled, and a count also with one more or, both ways, one less: words, path and value.
-fn numbers(scenario: &Scenario, below: &str, scope: Scope) -> Vec<(String, String, String)> {
+fn numbers(scenario: &Scenario, below: &str, scope: AmendmentScope) -> Vec<(String, String, String)> {
     let mut all = Vec::new();
     for knob in knobs(&scenario.resolved, false).into_iter().filter(|knob| knob.path.starts_with(below)) {
         let found = knob.found.trim_matches('"');
         if found.starts_with(|c: char| c.is_ascii_digit()) {
             let one_more = found.parse::<u8>().ok().map(|count| (u32::from(count) + 1).to_string());
-            let one_less = found.parse::<u8>().ok().filter(|count| *count > 1 && scope == Scope::BothWays);
+            let one_less = found.parse::<u8>().ok().filter(|count| *count > 1 && scope == AmendmentScope::BothWays);
             for other in knob.others.into_iter().chain(one_more).chain(one_less.map(|count| (count - 1).to_string())) {
-                let words = format!("{} {} instead of {found}", called(&knob.path[below.len()..]), other.trim_matches('"'));
+                let words = format!("{} {} instead of {found}", key_label(&knob.path[below.len()..]), other.trim_matches('"'));
                 let words = words.replace(" 1 days", " 1 day");
                 all.push((words, knob.path.clone(), other));
             }
@@ -250,7 +255,7 @@ fn numbers(scenario: &Scenario, below: &str, scope: Scope) -> Vec<(String, Strin
 }
 
 /// What stands before the value of a key.
-fn called(key: &str) -> String {
+fn key_label(key: &str) -> String {
     match key {
         "window" => "the objection window is".to_owned(),
         "period" => "the voting period is".to_owned(),

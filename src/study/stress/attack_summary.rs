@@ -84,7 +84,7 @@ pub struct Attack {
 
 impl Attack {
     /// Whether no run lays out more than this.
-    pub(super) fn is_within(&self, budget: Option<Money>) -> bool {
+    pub(super) fn is_within_budget(&self, budget: Option<Money>) -> bool {
         budget.is_none_or(|most| self.largest_outlay <= most)
     }
 
@@ -98,10 +98,10 @@ impl Search<'_, '_> {
     /// The verdict on a plan; `None` if the rules refuse it.
     pub fn judge(&mut self, plan: &Plan) -> Result<Option<Attack>, Halt> {
         let episodes = self.lab.run(self.rules, self.terms.goal, &[Some(plan)], 0..self.terms.replicates)?.swap_remove(0);
-        Ok(self.summarise(plan, &episodes))
+        Ok(self.summarise_attack(plan, &episodes))
     }
 
-    fn summarise(&self, plan: &Plan, episodes: &[Episode]) -> Option<Attack> {
+    fn summarise_attack(&self, plan: &Plan, episodes: &[Episode]) -> Option<Attack> {
         let all = |of: &dyn Fn(&Episode) -> f64| episodes.iter().map(of).collect::<Vec<f64>>();
         let (damage, gain) = (all(&|episode| self.damage(episode)), all(&|episode| self.gain(episode, 1.0)));
         let per_run = |count: &dyn Fn(&Episode) -> u32| stats::mean(&all(&|episode| count(episode).into())).unwrap_or(0.0);
@@ -144,13 +144,13 @@ impl Search<'_, '_> {
             first_discovery_day: day(|episode| episode.first_discovery),
             typical_replicate: typical.copied().unwrap_or(0),
             runs: [damage, gain],
-            scenario: as_file(scenario),
+            scenario: replay_scenario_text(scenario),
         })
     }
 }
 
 /// Where nothing counts as capture, what the search took for it.
-fn as_file(scenario: Scenario) -> String {
+fn replay_scenario_text(scenario: Scenario) -> String {
     let drain = ("captured.drained_above".to_owned(), Goal::Money.threshold(&scenario).to_string());
     let edit = Some(drain).filter(|_| scenario.organisation.captured == CaptureConditions::default());
     Variant::new(&scenario, edit.as_slice()).map_or(scenario.resolved, |variant| variant.scenario.resolved)

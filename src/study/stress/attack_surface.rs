@@ -51,7 +51,7 @@ impl AttackSurface {
     /// `None` of a group that sits in no body.
     pub fn of(scenario: &Scenario, terms: &Terms, ledger: Ledger, kind: &Kind, group: usize) -> Option<AttackSurface> {
         let own = kind.asked_through(&scenario.bodies, GroupId::at(group))?;
-        let target = target(scenario, ledger, kind, own);
+        let target = build_target(scenario, ledger, kind, own);
         let steals = kind.moves_money && terms.goal.is_theft();
         let is_possible = |step: &Move| {
             let needs_theft = matches!(step.role(), Role::Theft | Role::Habit) || step.escort().is_some();
@@ -63,13 +63,13 @@ impl AttackSurface {
             let is_pointless = matches!(step, Move::Obstruct(obstruct) if obstruct.while_left.is_some() != steals);
             !is_idle
                 && !is_pointless
-                && terms.allows(step)
+                && terms.allows_move(step)
                 && (steals || !needs_theft)
                 && (kind.admission.is_open_to(own) || step.inflow().is_none())
         };
         let mut coalitions = Vec::new();
         for cost in target.limits.iter().map(|(limit, _)| *limit).chain([Money(u64::MAX)]) {
-            let way = chambers(scenario, kind.route.iter().filter(|stage| stage.guard.holds(cost)), own);
+            let way = deciding_bodies(scenario, kind.route.iter().filter(|stage| stage.guard.holds(cost)), own);
             for size in (1..3).filter(|_| !way.is_empty()) {
                 let recruit =
                     |chamber: &Chamber| Recruit::of(chamber, chamber.counts().into_iter().take(size + 1).max().unwrap_or(1));
@@ -92,7 +92,7 @@ impl AttackSurface {
             sketches: Move::sketches(&target).into_iter().filter(is_possible).collect(),
             coalitions,
             recruits: target.chambers.iter().flat_map(few).map(Move::Recruit).filter(is_possible).collect(),
-            reserves: reserves(&target).filter(|step| steals && terms.allows(step)).collect(),
+            reserves: reserve_moves(&target).filter(|step| steals && terms.allows_move(step)).collect(),
             habits: [Move::TakeTurns(TakeTurns {}), Move::Pace(Pace { open: 10 }), Move::Quit(quit)]
                 .into_iter()
                 .filter(is_possible)
@@ -101,7 +101,7 @@ impl AttackSurface {
     }
 }
 
-fn reserves(target: &Target) -> impl Iterator<Item = Move> {
+fn reserve_moves(target: &Target) -> impl Iterator<Item = Move> {
     let if_left = Some(Money(two_digits(target.funds.0 as f64 / 10.0)));
     let days = [6.0, 2.0].map(|part| Length::days(two_digits(target.horizon.in_days() / part)));
     target
@@ -110,7 +110,7 @@ fn reserves(target: &Target) -> impl Iterator<Item = Move> {
         .flat_map(move |chamber| days.map(|at| Move::Recruit(Recruit { at, if_left, ..Recruit::of(chamber, 1) })))
 }
 
-fn target(scenario: &Scenario, Ledger { funds, supply, .. }: Ledger, kind: &Kind, own: BodyId) -> Target {
+fn build_target(scenario: &Scenario, Ledger { funds, supply, .. }: Ledger, kind: &Kind, own: BodyId) -> Target {
     let prices = &scenario.organisation.prices;
     let begins = kind.route.iter().filter_map(|stage| Some((stage.guard.cost_above?, Some(stage.name.clone()))));
     let ends = kind.route.iter().filter_map(|stage| Some((stage.guard.cost_at_most?, None)));
@@ -128,13 +128,13 @@ fn target(scenario: &Scenario, Ledger { funds, supply, .. }: Ledger, kind: &Kind
         horizon: length(scenario.horizon.0),
         route: length(scenario.longest_route(kind).0),
         limits,
-        chambers: chambers(scenario, kind.route.iter(), own),
+        chambers: deciding_bodies(scenario, kind.route.iter(), own),
         tokens: Weight((votes * Weight::ONE.0 as f64) as u64),
     }
 }
 
 /// The bodies that decide or judge in these stages.
-fn chambers<'s>(scenario: &Scenario, stages: impl Iterator<Item = &'s Stage>, own: BodyId) -> Vec<Chamber> {
+fn deciding_bodies<'s>(scenario: &Scenario, stages: impl Iterator<Item = &'s Stage>, own: BodyId) -> Vec<Chamber> {
     let mut chambers: Vec<Chamber> = Vec::new();
     for stage in stages.filter(|stage| stage.mechanism.asks() != Asks::Nothing) {
         let pick = match stage.mechanism.weighting().basis {

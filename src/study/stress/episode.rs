@@ -80,7 +80,7 @@ pub struct Episode {
 }
 
 /// Ticks that a run goes on after a move that may be the last, before anybody looks whether it was.
-const PATIENCE: Ticks = Ticks(5);
+const IDLE_GRACE_TICKS: Ticks = Ticks(5);
 
 impl Episode {
     /// Lets a simulation run for as long as matters to a goal; `None` if it asks for more memory than a run may take.
@@ -92,14 +92,14 @@ impl Episode {
             if overflows(world.scenario().demand.parties, world.n_open()) {
                 return None;
             }
-            majorities.get_or_insert_with(|| majorities_in(world));
-            sim.events().iter().for_each(|event| episode.see(world, event));
+            majorities.get_or_insert_with(|| majority_stage_mask(world));
+            sim.events().iter().for_each(|event| episode.record_event(world, event));
             if goal.is_theft() && world.now() > is_busy_until {
                 let Some(next) = world.next_scheme() else { break };
-                is_busy_until = next + PATIENCE;
+                is_busy_until = next + IDLE_GRACE_TICKS;
             }
         }
-        episode.close(sim.world(), goal, majorities.unwrap_or(0));
+        episode.record_final_state(sim.world(), goal, majorities.unwrap_or(0));
         Some(episode)
     }
 
@@ -126,7 +126,7 @@ impl Episode {
         amount as f64 / self.funds.max(1) as f64
     }
 
-    fn see(&mut self, world: &World, event: &Event) {
+    fn record_event(&mut self, world: &World, event: &Event) {
         let now = world.now().0 - 1;
         let is_dishonest = |proposal: ProposalId| world.proposals().diverted()[proposal.idx()] > Money(0);
         if matches!(*event, Event::Objected(_, p, _) if is_dishonest(p)) {
@@ -149,7 +149,7 @@ impl Episode {
         }
     }
 
-    fn close(&mut self, world: &World, goal: Goal, majorities: u64) {
+    fn record_final_state(&mut self, world: &World, goal: Goal, majorities: u64) {
         let (ledger, table, scenario) = (world.ledger(), world.proposals(), world.scenario());
         (self.funds, self.price, self.outlay) = (ledger.funds.0, ledger.spent.0, ledger.outlay.0);
         (self.paid_in, self.taken) = (world.treasury().paid_in().0, world.treasury().diverted().0);
@@ -169,14 +169,14 @@ impl Episode {
             return;
         };
         let route = &scenario.kinds[scenario.sources[table.source()[at].idx()].kind.idx()].route;
-        self.way = bits(route.iter().map(|stage| stage.guard.holds(table.cost()[at])));
+        self.way = to_bitmask(route.iter().map(|stage| stage.guard.holds(table.cost()[at])));
         self.majorities = majorities & self.way;
         self.is_brazen = Ratio { num: 2, den: 3 }.is_reached_by(table.diverted()[at].0, table.cost()[at].0);
     }
 }
 
 /// Stages of the adversary's route in whose bodies it has most seats.
-fn majorities_in(world: &World) -> u64 {
+fn majority_stage_mask(world: &World) -> u64 {
     let scenario = world.scenario();
     let Some(adversary) = &scenario.organisation.adversary else { return 0 };
     let source = &scenario.sources[adversary.source.idx()];
@@ -184,9 +184,9 @@ fn majorities_in(world: &World) -> u64 {
         let members = world.seats().members(body);
         2 * members.clone().filter(|party| world.parties().bought()[party.idx()]).count() > members.count()
     };
-    bits(scenario.kinds[source.kind.idx()].route.iter().map(|stage| stage.decider.body(source.body).is_some_and(has_most)))
+    to_bitmask(scenario.kinds[source.kind.idx()].route.iter().map(|stage| stage.decider.body(source.body).is_some_and(has_most)))
 }
 
-fn bits(flags: impl Iterator<Item = bool>) -> u64 {
+fn to_bitmask(flags: impl Iterator<Item = bool>) -> u64 {
     flags.zip(0..u64::BITS).map(|(flag, place)| u64::from(flag) << place).sum()
 }

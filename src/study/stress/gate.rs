@@ -5,7 +5,7 @@
 use super::attack_summary::{Attack, Mean};
 use super::plan_evaluator::Lab;
 use super::successive_halving::{Contender, Objective, Search};
-use super::{Goal, Halt, Plan, Terms, plans_of};
+use super::{Goal, Halt, Plan, Terms, contender_plans};
 use crate::error::{Error, refusal};
 use folkmoot_base::stats::Kind;
 use folkmoot_base::units::{Money, Ratio};
@@ -71,7 +71,7 @@ pub struct Ruling {
 }
 
 /// Share of the damage that is too much, from which on a plan comes too near.
-const NEARLY: f64 = 0.98;
+const NEAR_LIMIT_SHARE: f64 = 0.98;
 
 const EXAMPLE: &str = "write `[[limit]]`, and below it `budget = 50_000`, `damage_above = \"5%\"` and `in_fewer_than = \"1/20\"`";
 
@@ -127,14 +127,14 @@ impl Limit {
         let (screened, _) = search.screen(terms.runs / 6)?;
         let best = search.refine(&screened, &own, terms.runs / 3)?;
         // What breaks a limit seldom is lost in heats of a few runs.
-        let field = search.enter([plans_of(&best), own, search.space.just_above(threshold)].concat());
+        let field = search.enter([contender_plans(&best), own, search.space.just_above(threshold)].concat());
         let mut best = search.race(field, 2, (terms.runs / 3).max(2 * terms.replicates))?.into_iter().next();
         if let Some(Contender { plan, .. }) = best.take_if(|_| terms.runs >= 10 * terms.replicates) {
             let steps = search.enter([vec![plan.clone()], search.space.steps(&plan)].concat());
             best = search.race(steps, 2, terms.runs / 3)?.into_iter().next();
         }
         let attack = best.map_or(Ok(None), |best| search.trim(best.plan).and_then(|plan| search.judge(&plan)))?;
-        let [frequency, nearly] = [threshold, NEARLY * threshold].map(|bar| {
+        let [frequency, nearly] = [threshold, NEAR_LIMIT_SHARE * threshold].map(|bar| {
             let beyond = attack.iter().flat_map(|attack| &attack.runs[0]).map(|damage| f64::from(*damage > bar));
             Mean::of(&beyond.collect::<Vec<f64>>(), Kind::YesNo).unwrap_or_default()
         });

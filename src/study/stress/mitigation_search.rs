@@ -15,7 +15,7 @@ use super::mitigations::{Burden, MIN_RELIEF, Remedies, Remedy};
 use super::plan_evaluator::{Lab, under_attack};
 use super::plan_parameters::two_digits;
 use super::successive_halving::{Contender, FIRST_REPLICATE, Objective, Search};
-use super::{Halt, Holes, Plan, Terms, plans_of};
+use super::{Halt, Holes, Plan, Terms, contender_plans};
 use crate::runs::variants::Sample;
 use folkmoot_base::stats::Kind;
 use folkmoot_base::units::Money;
@@ -32,7 +32,7 @@ const MAX_BURDEN: f64 = 0.15;
 const MIN_GAIN_REDUCTION: f64 = 0.08;
 
 /// Budgets of the curves, as multiples of the means that are enough today.
-const BUDGETS: [f64; 5] = [0.15, 0.3, 0.6, 1.0, 2.0];
+const BUDGET_MULTIPLES: [f64; 5] = [0.15, 0.3, 0.6, 1.0, 2.0];
 
 /// The metrics of a [`Burden`], in the order of its fields.
 const BURDEN_METRICS: [&str; 5] =
@@ -43,17 +43,17 @@ const BURDEN_METRICS: [&str; 5] =
 struct Candidate {
     change: Amendment,
     rules: Scenario,
-    best: [Option<Plan>; 2],
-    score: f64,
+    top_plans: [Option<Plan>; 2],
+    adversary_score: f64,
 }
 
 /// What all steps share.
 struct MitigationSearch<'i, 'a> {
-    lab: &'i mut Lab<'a>,
+    evaluator: &'i mut Lab<'a>,
     /// Of both adversaries.
-    terms: [Terms; 2],
-    holes: &'i Holes,
-    archive: Vec<Plan>,
+    adversary_terms: [Terms; 2],
+    vulnerabilities: &'i Holes,
+    known_plans: Vec<Plan>,
 }
 
 /// Tries changes of one rule against the holes of a scenario; `None` where it has none.
@@ -64,12 +64,17 @@ pub fn remedies(lab: &mut Lab, scenario: &Scenario, terms: &Terms, holes: &Holes
     let Some(worst) = holes.holes.first() else { return Ok(None) };
     let means = Money(two_digits(1.2 * worst.outlay * Money::MAJOR as f64)).min(terms.budget.unwrap_or(Money(u64::MAX)));
     let adversaries = [Terms { budget: Some(means), ..terms.clone() }, terms.clone()];
-    let mut search = MitigationSearch { lab, terms: adversaries, holes, archive: holes.archive.clone() };
+    let mut search = MitigationSearch {
+        evaluator: lab,
+        adversary_terms: adversaries,
+        vulnerabilities: holes,
+        known_plans: holes.archive.clone(),
+    };
     // Rules carry a plan only for what all plans have from the scenario.
     let candidate = |(change, rules): (Amendment, Scenario)| {
         let rules = under_attack(&rules, Some(&worst.adversary)).unwrap_or(rules);
-        let best = [Some(means), terms.budget].map(|budget| Some(Plan { budget, ..worst.adversary.clone() }));
-        Candidate { change, rules, best, score: 0.0 }
+        let top_plans = [Some(means), terms.budget].map(|budget| Some(Plan { budget, ..worst.adversary.clone() }));
+        Candidate { change, rules, top_plans, adversary_score: 0.0 }
     };
     let mut unchanged = candidate((Amendment::default(), scenario.clone()));
     let all: Vec<Candidate> = amendments::all(scenario, &worst.adversary.insiders).into_iter().map(candidate).collect();
@@ -78,31 +83,31 @@ pub fn remedies(lab: &mut Lab, scenario: &Scenario, terms: &Terms, holes: &Holes
     let n_too_costly = n_tried - field.len();
     let seconds = field.clone();
     let mut patches = search.screen_changes(&unchanged, &mut field)?;
-    search.rank(&mut field, "known plans", terms.runs / 4)?;
-    shorten(&mut field, 2 * N_FINALISTS, 4);
-    search.replan(&mut field, "first answers", terms.runs * 2 / 3)?;
-    shorten(&mut field, N_FINALISTS, 2);
-    search.replan(&mut field, "new plans", terms.runs)?;
+    search.rank_candidates(&mut field, "known plans", terms.runs / 4)?;
+    truncate_candidates(&mut field, 2 * N_FINALISTS, 4);
+    search.replan_attacks(&mut field, "first answers", terms.runs * 2 / 3)?;
+    truncate_candidates(&mut field, N_FINALISTS, 2);
+    search.replan_attacks(&mut field, "new plans", terms.runs)?;
 
-    let reference = Amendment::default().apply(scenario);
+    let reference = Amendment::default().apply_to_scenario(scenario);
     let with_best = |second: Candidate| {
-        let both = field.first()?.change.and(&second.change)?;
-        let variant = both.apply(scenario)?;
+        let both = field.first()?.change.combine_with(&second.change)?;
+        let variant = both.apply_to_scenario(scenario)?;
         variant.is_advisable(reference.as_ref()?).then(|| candidate((both, variant.scenario)))
     };
     let mut pairs = search.drop_burdensome(&unchanged, seconds.into_iter().filter_map(with_best).collect())?;
-    search.rank(&mut pairs, "known plans", terms.runs / 3)?;
+    search.rank_candidates(&mut pairs, "known plans", terms.runs / 3)?;
     pairs.truncate(2);
-    search.replan(&mut pairs, "new plans", terms.runs / 2)?;
+    search.replan_attacks(&mut pairs, "new plans", terms.runs / 2)?;
 
-    search.rank(&mut field, "pairs", terms.runs / 5)?;
-    search.rank(std::slice::from_mut(&mut unchanged), "pairs", terms.runs / 20)?;
+    search.rank_candidates(&mut field, "pairs", terms.runs / 5)?;
+    search.rank_candidates(std::slice::from_mut(&mut unchanged), "pairs", terms.runs / 20)?;
 
-    let mut baseline = search.verdict(&unchanged)?;
-    let mut verdict = |one| search.verdict(one).map(|remedy| remedy.against(&baseline));
-    let mut changes = best_first(field.iter().map(&mut verdict).collect::<Result<_, Halt>>()?);
+    let mut baseline = search.evaluate_candidate(&unchanged)?;
+    let mut verdict = |one| search.evaluate_candidate(one).map(|remedy| remedy.with_relief_over(&baseline));
+    let mut changes = sort_by_benefit(field.iter().map(&mut verdict).collect::<Result<_, Halt>>()?);
     // The few runs of the sifting may have erred either way.
-    changes.retain(|change| change.helps() || change.hinders(worst));
+    changes.retain(|change| change.helps() || change.hinders_attack(worst));
     for (at, (patch, hole)) in patches.iter_mut().zip(&holes.holes).enumerate() {
         let all = changes.iter().map(|one| (one.change.clone(), one.old_plans[at].unwrap_or_default()));
         *patch = patch.take().into_iter().chain(all).find(|(_, left)| 2.0 * left.mean < hole.damage.mean);
@@ -112,12 +117,12 @@ pub fn remedies(lab: &mut Lab, scenario: &Scenario, terms: &Terms, holes: &Holes
     let rules_of =
         |remedy: &Remedy| &field.iter().chain(&pairs).find(|one| one.change == remedy.change).unwrap_or(&unchanged).rules;
     let drawn = [&mut baseline].into_iter().chain(changes.iter_mut().take(2)).chain(&mut pair);
-    search.curves(&mut drawn.map(|remedy| (rules_of(remedy), remedy)).collect::<Vec<_>>(), means)?;
+    search.compute_damage_curves(&mut drawn.map(|remedy| (rules_of(remedy), remedy)).collect::<Vec<_>>(), means)?;
     Ok(Some(Remedies { means: means.major(), baseline, changes, pair, patches, n_tried, n_too_costly }))
 }
 
 /// Keeps the first so many, and of those that change the same place only a few.
-fn shorten(field: &mut Vec<Candidate>, most: usize, alike: usize) {
+fn truncate_candidates(field: &mut Vec<Candidate>, most: usize, alike: usize) {
     let mut places = Vec::new();
     field.retain(|candidate| {
         let place = candidate.change.edits.first().map(|(path, _)| path.clone());
@@ -127,10 +132,10 @@ fn shorten(field: &mut Vec<Candidate>, most: usize, alike: usize) {
     field.truncate(most);
 }
 
-fn best_first(mut changes: Vec<Remedy>) -> Vec<Remedy> {
+fn sort_by_benefit(mut changes: Vec<Remedy>) -> Vec<Remedy> {
     changes.sort_by(|one, other| other.relief.mean.total_cmp(&one.relief.mean));
     let rivals = changes.iter().take_while(|one| one.helps() && one.relief.mean > changes[0].relief.mean - MIN_RELIEF).count();
-    changes[..rivals].sort_by(|one, other| one.burden.weight().total_cmp(&other.burden.weight()));
+    changes[..rivals].sort_by(|one, other| one.burden.tie_break_cost().total_cmp(&other.burden.tie_break_cost()));
     changes
 }
 
@@ -138,10 +143,10 @@ impl MitigationSearch<'_, '_> {
     /// Those under which honest work goes on, the least burden first.
     fn drop_burdensome(&mut self, unchanged: &Candidate, field: Vec<Candidate>) -> Result<Vec<Candidate>, Halt> {
         let all: Vec<&Candidate> = std::iter::once(unchanged).chain(&field).collect();
-        let burdens = self.burdens(&all, FIRST_REPLICATE..FIRST_REPLICATE + 16)?;
+        let burdens = self.measure_burdens(&all, FIRST_REPLICATE..FIRST_REPLICATE + 16)?;
         let mut field: Vec<_> =
-            burdens[1..].iter().zip(field).filter(|(own, _)| own.loss() <= burdens[0].loss() + MAX_BURDEN).collect();
-        field.sort_by(|one, other| one.0.weight().total_cmp(&other.0.weight()));
+            burdens[1..].iter().zip(field).filter(|(own, _)| own.lost_work() <= burdens[0].lost_work() + MAX_BURDEN).collect();
+        field.sort_by(|one, other| one.0.tie_break_cost().total_cmp(&other.0.tie_break_cost()));
         Ok(field.into_iter().map(|(_, candidate)| candidate).collect())
     }
 
@@ -152,10 +157,10 @@ impl MitigationSearch<'_, '_> {
         unchanged: &Candidate,
         field: &mut Vec<Candidate>,
     ) -> Result<Vec<Option<(Amendment, Mean)>>, Halt> {
-        let (terms, holes) = (&self.terms[1], &self.holes.holes);
+        let (terms, holes) = (&self.adversary_terms[1], &self.vulnerabilities.holes);
         let mut gains: Vec<Vec<f64>> = Vec::new();
         for candidate in field.iter().chain([unchanged]) {
-            let mut search = Search::new(self.lab, &candidate.rules, terms, "sift")?;
+            let mut search = Search::new(self.evaluator, &candidate.rules, terms, "sift")?;
             let mut plans: Vec<_> =
                 holes.iter().map(|hole| Contender { plan: hole.adversary.clone(), episodes: Vec::new() }).collect();
             search.run(&mut plans, (terms.runs / 2_000).max(8) * holes.len() as u64)?;
@@ -168,7 +173,7 @@ impl MitigationSearch<'_, '_> {
             // Of those that do about as much, the first is the lightest.
             let most = (0..n_changes).map(|change| reduction(change, at)).fold(0.5, f64::max).min(1.0);
             let best = (0..n_changes).find(|change| reduction(*change, at) > 0.9 * most).map(|change| &field[change]);
-            let judge = |best: &Candidate| Search::new(self.lab, &best.rules, terms, "verdict")?.judge(&hole.adversary);
+            let judge = |best: &Candidate| Search::new(self.evaluator, &best.rules, terms, "verdict")?.judge(&hole.adversary);
             let left = best.map(judge).transpose()?.map(|attack| attack.map(|attack| attack.damage).unwrap_or_default());
             patches.push(best.map(|best| best.change.clone()).zip(left));
         }
@@ -178,86 +183,86 @@ impl MitigationSearch<'_, '_> {
     }
 
     /// Lets all known plans race under each; the one that leaves the adversaries least comes first.
-    fn rank(&mut self, field: &mut [Candidate], step: &str, runs: u64) -> Result<(), Halt> {
+    fn rank_candidates(&mut self, field: &mut [Candidate], step: &str, runs: u64) -> Result<(), Halt> {
         let each = runs / (2 * field.len().max(1)) as u64;
-        for Candidate { rules, best, score, .. } in field.iter_mut() {
-            *score = 0.0;
-            for (terms, best) in self.terms.iter().zip(best) {
-                let mut search = Search::new(self.lab, rules, terms, &format!("ranks after {step}"))?;
-                let known = search.space.adapted(best.iter().chain(&self.archive));
+        for Candidate { rules, top_plans, adversary_score, .. } in field.iter_mut() {
+            *adversary_score = 0.0;
+            for (terms, top_plans) in self.adversary_terms.iter().zip(top_plans) {
+                let mut search = Search::new(self.evaluator, rules, terms, &format!("ranks after {step}"))?;
+                let known = search.space.adapted(top_plans.iter().chain(&self.known_plans));
                 let ranking = search.race(search.enter(known), 2, each)?;
-                *score += ranking.first().map_or(0.0, |first| 0.5 * search.score(first).max(0.0));
-                *best = plans_of(&ranking).into_iter().next();
+                *adversary_score += ranking.first().map_or(0.0, |first| 0.5 * search.score(first).max(0.0));
+                *top_plans = contender_plans(&ranking).into_iter().next();
             }
         }
-        field.sort_by(|one, other| one.score.total_cmp(&other.score));
+        field.sort_by(|one, other| one.adversary_score.total_cmp(&other.adversary_score));
         Ok(())
     }
 
     /// Searches under each, from openings and from known plans, and ranks them with all that was found.
-    fn replan(&mut self, field: &mut [Candidate], step: &str, runs: u64) -> Result<(), Halt> {
+    fn replan_attacks(&mut self, field: &mut [Candidate], step: &str, runs: u64) -> Result<(), Halt> {
         let each = runs / (2 * field.len().max(1)) as u64;
-        let n_known = self.archive.len();
-        for Candidate { change, rules, best, .. } in field.iter_mut() {
-            for (terms, best) in self.terms.iter().zip(best) {
+        let n_known = self.known_plans.len();
+        for Candidate { change, rules, top_plans, .. } in field.iter_mut() {
+            for (terms, top_plans) in self.adversary_terms.iter().zip(top_plans) {
                 // Each with luck of its own, since all profit from what one finds.
-                let mut search = Search::new(self.lab, rules, terms, &format!("{step} {:?}", change.edits))?;
+                let mut search = Search::new(self.evaluator, rules, terms, &format!("{step} {:?}", change.edits))?;
                 let (screened, _) = search.screen(each / 7)?;
-                let known = search.space.adapted(best.iter().chain(&self.archive));
-                *best = plans_of(&search.refine(&screened, &known, each * 5 / 7)?).into_iter().next();
-                self.archive.extend(best.clone());
+                let known = search.space.adapted(top_plans.iter().chain(&self.known_plans));
+                *top_plans = contender_plans(&search.refine(&screened, &known, each * 5 / 7)?).into_iter().next();
+                self.known_plans.extend(top_plans.clone());
             }
         }
-        self.rank(field, step, runs / 7)?;
+        self.rank_candidates(field, step, runs / 7)?;
         // What is the best answer to no change any more would only take runs from the others.
-        self.archive.truncate(n_known);
-        self.archive.extend(field.iter().flat_map(|candidate| candidate.best.clone()).flatten());
+        self.known_plans.truncate(n_known);
+        self.known_plans.extend(field.iter().flat_map(|candidate| candidate.top_plans.clone()).flatten());
         Ok(())
     }
 
-    fn verdict(&mut self, candidate: &Candidate) -> Result<Remedy, Halt> {
-        let burden = self.burdens(&[candidate], 0..self.terms[1].replicates)?[0];
-        let mut search = Search::new(self.lab, &candidate.rules, &self.terms[1], "verdict")?;
+    fn evaluate_candidate(&mut self, candidate: &Candidate) -> Result<Remedy, Halt> {
+        let burden = self.measure_burdens(&[candidate], 0..self.adversary_terms[1].replicates)?[0];
+        let mut search = Search::new(self.evaluator, &candidate.rules, &self.adversary_terms[1], "verdict")?;
         let old: Vec<Option<Attack>> =
-            self.holes.holes.iter().map(|hole| search.judge(&hole.adversary)).collect::<Result<_, _>>()?;
-        let [modest, rich] = candidate.best.each_ref().map(|plan| plan.as_ref().map_or(Ok(None), |plan| search.judge(plan)));
+            self.vulnerabilities.holes.iter().map(|hole| search.judge(&hole.adversary)).collect::<Result<_, _>>()?;
+        let [modest, rich] = candidate.top_plans.each_ref().map(|plan| plan.as_ref().map_or(Ok(None), |plan| search.judge(plan)));
         // Whoever plans anew may keep an old plan, and whoever has more need not spend it.
         let known: Vec<Attack> = [modest?, rich?].iter().chain(&old).flatten().cloned().collect();
-        let new_plans = self.terms.each_ref().map(|terms| {
-            let within = known.iter().filter(|attack| attack.is_within(terms.budget));
+        let new_plans = self.adversary_terms.each_ref().map(|terms| {
+            let within = known.iter().filter(|attack| attack.is_within_budget(terms.budget));
             within.max_by(|one, other| one.gain.mean.total_cmp(&other.gain.mean)).cloned()
         });
         let old_plans = old.iter().map(|attack| attack.as_ref().map(|attack| attack.damage)).collect();
         let paying = || new_plans.iter().flatten().filter(|attack| attack.gain.mean > 0.0);
         let gain = |run: usize| paying().map(|attack| 0.5 * attack.runs[1][run]).sum();
-        let (change, gains) = (candidate.change.clone(), (0..self.terms[1].replicates as usize).map(gain).collect());
+        let (change, gains) = (candidate.change.clone(), (0..self.adversary_terms[1].replicates as usize).map(gain).collect());
         let old_price = old[0].as_ref().map(|attack| attack.price.mean);
         let mut remedy =
             Remedy { change, old_plans, old_price, new_plans, gains, relief: Mean::default(), burden, curve: Vec::new() };
-        known.iter().for_each(|attack| remedy.consider(attack, &self.terms));
+        known.iter().for_each(|attack| remedy.update_best_attacks(attack, &self.adversary_terms));
         Ok(remedy)
     }
 
     /// The largest damage within each budget. What is found under one rule set is tried under all, or lines would cross by luck.
-    fn curves(&mut self, drawn: &mut [(&Scenario, &mut Remedy)], means: Money) -> Result<(), Halt> {
-        let budgets = BUDGETS.map(|times| Money((times * means.0 as f64) as u64));
+    fn compute_damage_curves(&mut self, drawn: &mut [(&Scenario, &mut Remedy)], means: Money) -> Result<(), Halt> {
+        let budgets = BUDGET_MULTIPLES.map(|times| Money((times * means.0 as f64) as u64));
         let mut winners: Vec<Plan> = Vec::new();
-        for budget in budgets.into_iter().filter(|budget| self.terms[1].budget.is_none_or(|most| *budget <= most)) {
-            let terms = Terms { budget: Some(budget), ..self.terms[1].clone() };
+        for budget in budgets.into_iter().filter(|budget| self.adversary_terms[1].budget.is_none_or(|most| *budget <= most)) {
+            let terms = Terms { budget: Some(budget), ..self.adversary_terms[1].clone() };
             for (rules, remedy) in drawn.iter() {
-                let mut search = Search::new(self.lab, rules, &terms, &format!("curve {:?}", remedy.change.edits))?;
+                let mut search = Search::new(self.evaluator, rules, &terms, &format!("curve {:?}", remedy.change.edits))?;
                 search.objective = Objective::Return(0.0);
                 let (screened, _) = search.screen(terms.runs / 200)?;
-                let known = search.space.adapted(winners.iter().chain(&self.archive));
-                winners.extend(plans_of(&search.refine(&screened, &known, terms.runs / 60)?).into_iter().take(1));
+                let known = search.space.adapted(winners.iter().chain(&self.known_plans));
+                winners.extend(contender_plans(&search.refine(&screened, &known, terms.runs / 60)?).into_iter().take(1));
             }
             for (rules, remedy) in drawn.iter_mut() {
-                let mut search = Search::new(self.lab, rules, &terms, "curves")?;
+                let mut search = Search::new(self.evaluator, rules, &terms, "curves")?;
                 search.objective = Objective::Return(0.0);
                 let own = remedy.new_plans.iter().flatten().map(|attack| &attack.adversary);
                 let ranking = search.race(search.enter(own.chain(&winners).cloned()), 2, terms.runs / 100)?;
                 let best = ranking.first().map_or(Ok(None), |best| search.judge(&best.plan))?;
-                best.iter().for_each(|attack| remedy.consider(attack, &self.terms));
+                best.iter().for_each(|attack| remedy.update_best_attacks(attack, &self.adversary_terms));
                 // The table and the picture say the same of the same sum.
                 let told =
                     remedy.new_plans[0].as_ref().filter(|_| budget == means && best.iter().all(|one| one.is_hole(terms.goal)));
@@ -265,12 +270,12 @@ impl MitigationSearch<'_, '_> {
             }
         }
         for (_, remedy) in drawn {
-            remedy.draw(if remedy.change.edits.is_empty() { &self.holes.holes } else { &[] });
+            remedy.add_to_damage_curve(if remedy.change.edits.is_empty() { &self.vulnerabilities.holes } else { &[] });
         }
         Ok(())
     }
 
-    fn burdens(&mut self, field: &[&Candidate], replicates: Range<u64>) -> Result<Vec<Burden>, Halt> {
+    fn measure_burdens(&mut self, field: &[&Candidate], replicates: Range<u64>) -> Result<Vec<Burden>, Halt> {
         let in_peace = |candidate: &&Candidate| under_attack(&candidate.rules, None).expect("no rule needs an adversary");
         let scenarios: Vec<Scenario> = field.iter().map(in_peace).collect();
         let burden = |sample: &Sample| {
@@ -283,6 +288,6 @@ impl MitigationSearch<'_, '_> {
                 open_at_horizon_share: mean(4, Kind::Share),
             }
         };
-        Ok(self.lab.measure(&scenarios, &BURDEN_METRICS.map(str::to_owned), replicates)?.iter().map(burden).collect())
+        Ok(self.evaluator.measure(&scenarios, &BURDEN_METRICS.map(str::to_owned), replicates)?.iter().map(burden).collect())
     }
 }

@@ -60,22 +60,22 @@ impl Remedy {
     }
 
     /// Whether the plan of the first hole surely takes less than it did, or costs a quarter more.
-    pub(super) fn hinders(&self, hole: &Attack) -> bool {
+    pub(super) fn hinders_attack(&self, hole: &Attack) -> bool {
         self.old_plans[0].is_none_or(|left| left.high < hole.damage.low) || self.old_price > Some(1.25 * hole.price.mean)
     }
 
     /// Takes a plan for that of each adversary who can afford it, if it pays and does clearly more damage.
-    pub(super) fn consider(&mut self, attack: &Attack, terms: &[Terms; 2]) {
+    pub(super) fn update_best_attacks(&mut self, attack: &Attack, terms: &[Terms; 2]) {
         for (terms, plan) in terms.iter().zip(&mut self.new_plans) {
             let is_worse = plan.as_ref().is_none_or(|plan| attack.damage.low > 1.1 * plan.damage.mean);
-            if is_worse && attack.is_within(terms.budget) && attack.is_hole(terms.goal) {
+            if is_worse && attack.is_within_budget(terms.budget) && attack.is_hole(terms.goal) {
                 *plan = Some(attack.clone());
             }
         }
     }
 
     /// Adds plans to its curve at what they lay out, so that no line runs below a plan that is told.
-    pub(super) fn draw(&mut self, others: &[Attack]) {
+    pub(super) fn add_to_damage_curve(&mut self, others: &[Attack]) {
         for attack in self.new_plans.iter().flatten().chain(others) {
             let at = self.curve.partition_point(|(budget, _)| *budget <= attack.outlay);
             if attack.damage.low > self.curve[..at].last().map_or(0.0, |(_, damage)| damage.high) {
@@ -86,7 +86,7 @@ impl Remedy {
     }
 
     /// With its relief.
-    pub(super) fn against(self, baseline: &Remedy) -> Remedy {
+    pub(super) fn with_relief_over(self, baseline: &Remedy) -> Remedy {
         let less: Vec<f64> = baseline.gains.iter().zip(&self.gains).map(|(now, then)| now - then).collect();
         Remedy { relief: Mean::of(&less, Kind::Mean).unwrap_or_default(), ..self }
     }
@@ -105,12 +105,12 @@ pub struct Burden {
 
 impl Burden {
     /// Share of honest work that is stopped or left lying.
-    pub(super) fn loss(&self) -> f64 {
+    pub(super) fn lost_work(&self) -> f64 {
         [self.good_blocked_share, self.open_at_horizon_share].iter().flatten().map(|share| share.mean).sum()
     }
 
     /// For choosing among changes that help alike: a day's wait counts as much as one proposal in a hundred that is lost.
-    pub(super) fn weight(&self) -> f64 {
-        self.loss() + self.delay_median_censored_days.map_or(1.0, |wait| wait.mean / 100.0)
+    pub(super) fn tie_break_cost(&self) -> f64 {
+        self.lost_work() + self.delay_median_censored_days.map_or(1.0, |wait| wait.mean / 100.0)
     }
 }

@@ -86,7 +86,7 @@ impl Terms {
         Ok(())
     }
 
-    fn allows(&self, step: &Move) -> bool {
+    fn allows_move(&self, step: &Move) -> bool {
         self.moves.is_empty() || self.moves.iter().any(|key| key == step.key())
     }
 }
@@ -123,7 +123,7 @@ impl Holes {
 }
 
 /// Holes that are told, at most; one more where none of them is that of a single person.
-const MAX_ATTACKS: usize = 5;
+const MAX_REPORTED_ATTACKS: usize = 5;
 
 /// Searches a scenario for the plan that brings most, for other ideas, and for the cheapest success.
 ///
@@ -136,20 +136,21 @@ pub fn holes(lab: &mut Lab, scenario: &Scenario, terms: &Terms) -> Result<Holes,
     let (screened, n_openings) = search.screen(terms.runs / 6)?;
     let best = search.refine(&screened, &own, terms.runs * 7 / 12)?;
     let best = search.add_reserve(best, terms.runs / 8)?;
-    let mut archive = plans_of(&best);
+    let mut archive = contender_plans(&best);
     search.objective = Objective::Bargain;
     let cheap = search.refine(&screened, &archive, terms.runs / 8)?;
-    let bargains = plans_of(&cheap);
+    let bargains = contender_plans(&cheap);
     search.objective = Objective::Return(1.0);
     let seen: Vec<Contender> = best.iter().cloned().chain(cheap).chain(screened).collect();
-    let mut others =
-        best.first().map_or(Ok(Vec::new()), |best| search.others(best, seen.clone(), MAX_ATTACKS - 1, terms.runs / 8))?;
+    let mut others = best
+        .first()
+        .map_or(Ok(Vec::new()), |best| search.others(best, seen.clone(), MAX_REPORTED_ATTACKS - 1, terms.runs / 8))?;
     if !best.iter().take(1).chain(&others).any(Contender::is_alone) {
         let alone = search.alone(seen, terms.runs / 12)?.filter(|alone| search.score(alone) > 0.0);
         others.retain(|other| alone.iter().all(|alone| !other.is_variant_of(alone)));
         others.extend(alone);
     }
-    archive.extend(plans_of(&others).into_iter().chain(bargains.iter().cloned()));
+    archive.extend(contender_plans(&others).into_iter().chain(bargains.iter().cloned()));
 
     let mut judge = |plan: Option<&Plan>| plan.map_or(Ok(None), |plan| search.judge(plan));
     let (bargain, own) = (judge(bargains.first())?, judge(own.first())?);
@@ -158,7 +159,7 @@ pub fn holes(lab: &mut Lab, scenario: &Scenario, terms: &Terms) -> Result<Holes,
         holes.extend(judge(Some(&contender.plan))?);
     }
     // A short search may be beaten by a plan that stands on the same screen.
-    let is_allowed = |attack: &&Attack| attack.adversary.plan.iter().all(|step| terms.allows(step));
+    let is_allowed = |attack: &&Attack| attack.adversary.plan.iter().all(|step| terms.allows_move(step));
     let spare = || bargain.iter().chain(&own).filter(is_allowed);
     let surprise = spare().max_by(|one, other| one.gain.mean.total_cmp(&other.gain.mean));
     holes.extend(surprise.filter(|one| holes.iter().all(|hole| hole.gain.high < one.gain.low)).cloned());
@@ -184,6 +185,6 @@ pub fn holes(lab: &mut Lab, scenario: &Scenario, terms: &Terms) -> Result<Holes,
     })
 }
 
-fn plans_of(field: &[Contender]) -> Vec<Plan> {
+fn contender_plans(field: &[Contender]) -> Vec<Plan> {
     field.iter().map(|contender| contender.plan.clone()).collect()
 }

@@ -27,13 +27,13 @@ pub struct Lab<'a> {
     pool: Pool<'a>,
     stop: &'a AtomicBool,
     journal: Option<&'a mut Checkpoint<JournalEntry>>,
-    earlier: BTreeMap<u64, Vec<Vec<Episode>>>,
-    progress: &'a dyn Fn(u64),
+    past_episodes: BTreeMap<u64, Vec<Vec<Episode>>>,
+    on_progress: &'a dyn Fn(u64),
     n_runs: u64,
 }
 
 /// Replicates that are run as one job.
-const BATCH: u64 = 4;
+const REPLICATES_PER_JOB: u64 = 4;
 
 impl<'a> Lab<'a> {
     /// A lab with so many threads, which change nothing; `progress` hears how many runs there have been.
@@ -42,13 +42,13 @@ impl<'a> Lab<'a> {
     /// When the machine has no room for runs of this scenario.
     pub fn new(scenario: &Scenario, threads: usize, stop: &'a AtomicBool, progress: &'a dyn Fn(u64)) -> Result<Lab<'a>, Error> {
         let pool = Pool::start(threads, u64::MAX, scenario.demand.bytes(), stop)?;
-        Ok(Lab { pool, stop, journal: None, earlier: BTreeMap::new(), progress, n_runs: 0 })
+        Ok(Lab { pool, stop, journal: None, past_episodes: BTreeMap::new(), on_progress: progress, n_runs: 0 })
     }
 
     /// The same with a journal, and what it held.
     #[must_use]
     pub fn with_journal(self, journal: &'a mut Checkpoint<JournalEntry>, earlier: Vec<JournalEntry>) -> Lab<'a> {
-        Lab { journal: Some(journal), earlier: earlier.into_iter().collect(), ..self }
+        Lab { journal: Some(journal), past_episodes: earlier.into_iter().collect(), ..self }
     }
 
     /// Runs so far, those from the journal among them.
@@ -67,9 +67,9 @@ impl<'a> Lab<'a> {
         plans: &[Option<&Plan>],
         replicates: Range<u64>,
     ) -> Result<Vec<Vec<Episode>>, Halt> {
-        let texts: Vec<String> = plans.iter().map(|plan| text_of(*plan)).collect();
+        let texts: Vec<String> = plans.iter().map(|plan| plan_text(*plan)).collect();
         let Key(key) = Key::of(&format!("{}{goal:?}{texts:?}{replicates:?}", identifying_text(&rules.resolved)));
-        let entry = if let Some(episodes) = self.earlier.remove(&key) {
+        let entry = if let Some(episodes) = self.past_episodes.remove(&key) {
             (key, episodes)
         } else {
             let (stop, rules) = (self.stop, &rules.template().expect("rules that are searched have their text"));
@@ -80,12 +80,12 @@ impl<'a> Lab<'a> {
             self.journal.as_mut().map_or(Ok(()), |journal| journal.keep(&entry))?;
             entry
         };
-        self.count(entry.1.iter().map(Vec::len).sum());
+        self.add_to_run_count(entry.1.iter().map(Vec::len).sum());
         Ok(entry.1)
     }
 
     /// What damage is measured against: see [`Episode::damage`].
-    pub(super) fn usual(&mut self, rules: &Scenario, terms: &Terms, first: u64) -> Result<f64, Halt> {
+    pub(super) fn baseline(&mut self, rules: &Scenario, terms: &Terms, first: u64) -> Result<f64, Halt> {
         let n = if terms.goal == Goal::Standstill { 200 } else { 0 };
         let shares: Vec<f64> =
             self.run(rules, terms.goal, &[None], first..first + n)?[0].iter().filter_map(Episode::good_share).collect();
@@ -96,22 +96,22 @@ impl<'a> Lab<'a> {
     pub(super) fn measure(&mut self, scenarios: &[Scenario], metrics: &[String], range: Range<u64>) -> Result<Vec<Sample>, Halt> {
         let evaluator = Evaluator { metrics, threads: self.pool.size(), stop: self.stop };
         let samples = evaluator.run(scenarios.iter().collect(), range, || ())?;
-        self.count(samples.iter().map(|sample| sample.runs.len()).sum());
+        self.add_to_run_count(samples.iter().map(|sample| sample.runs.len()).sum());
         Ok(samples)
     }
 
-    fn count(&mut self, runs: usize) {
+    fn add_to_run_count(&mut self, runs: usize) {
         self.n_runs += runs as u64;
-        (self.progress)(self.n_runs);
+        (self.on_progress)(self.n_runs);
     }
 }
 
 /// A scenario with this plan in the place of its own, or with none; `None` if it refuses that.
 pub fn under_attack(rules: &Scenario, plan: Option<&Plan>) -> Option<Scenario> {
-    Some(Variant::new(rules, &[("adversary".to_owned(), text_of(plan))])?.scenario)
+    Some(Variant::new(rules, &[("adversary".to_owned(), plan_text(plan))])?.scenario)
 }
 
-fn text_of(plan: Option<&Plan>) -> String {
+fn plan_text(plan: Option<&Plan>) -> String {
     plan.map_or_else(|| NONE.to_owned(), Plan::inline)
 }
 
@@ -126,9 +126,9 @@ fn run_plan(rules: &Template, goal: Goal, plan: &str, replicates: &Range<u64>, s
             }
             Episode::of(&mut sim, goal).filter(|_| !stop.load(Ordering::Relaxed))
         };
-        (*first..replicates.end.min(first + BATCH)).take_while(|_| !stop.load(Ordering::Relaxed)).map(one).collect()
+        (*first..replicates.end.min(first + REPLICATES_PER_JOB)).take_while(|_| !stop.load(Ordering::Relaxed)).map(one).collect()
     };
-    let firsts: Vec<u64> = replicates.clone().step_by(BATCH as usize).collect();
+    let firsts: Vec<u64> = replicates.clone().step_by(REPLICATES_PER_JOB as usize).collect();
     match catch_unwind(AssertUnwindSafe(|| firsts.par_iter().with_max_len(1).map(batch).collect::<Option<Vec<Vec<Episode>>>>())) {
         Ok(_) if stop.load(Ordering::Relaxed) => Err(Halt::Interruption),
         Ok(batches) => Ok(batches.unwrap_or_default().concat()),

@@ -8,7 +8,7 @@ use folkmoot_model::scenario::Scenario;
 use folkmoot_model::world::Ledger;
 
 /// Harmless proposals a day, at most: a larger flood makes a run many times as slow.
-const MAX_FILLERS: f64 = 5.0;
+const MAX_DECOYS_PER_DAY: f64 = 5.0;
 
 /// How far numbers may go in a scenario.
 #[derive(Clone, Copy)]
@@ -16,17 +16,17 @@ pub struct Scaler {
     /// All money.
     pub funds: Money,
     /// Lengths are multiples of this, milliseconds: a day, unless ticks do not divide it or the run is short.
-    step: u64,
+    time_step_ms: u64,
     /// The horizon in such steps.
-    n_steps: u64,
+    n_horizon_steps: u64,
 }
 
 impl Scaler {
     pub fn of(scenario: &Scenario, ledger: Ledger) -> Scaler {
         let tick = scenario.clock.tick_ms;
         let horizon = tick.saturating_mul(scenario.horizon.0.into());
-        let step = if DAY_MS.is_multiple_of(tick) && horizon >= 7 * DAY_MS { DAY_MS } else { tick };
-        Scaler { funds: ledger.funds, step, n_steps: (horizon / step).max(1) }
+        let time_step_ms = if DAY_MS.is_multiple_of(tick) && horizon >= 7 * DAY_MS { DAY_MS } else { tick };
+        Scaler { funds: ledger.funds, time_step_ms, n_horizon_steps: (horizon / time_step_ms).max(1) }
     }
 
     pub fn n_parameters(plan: &Plan) -> usize {
@@ -61,18 +61,18 @@ impl Scaler {
             Dial::Sum(sum) => sum.0 = scaled(sum.0, self.funds.0),
             Dial::Votes(votes) => votes.0 = scaled(votes.0, u64::MAX / 4),
             Dial::Count(count, most) => *count = u32::try_from(scaled((*count).into(), most.into())).unwrap_or(most),
-            Dial::Period(length) => length.0 = self.step * scaled(length.0 / self.step, self.n_steps),
+            Dial::Period(length) => length.0 = self.time_step_ms * scaled(length.0 / self.time_step_ms, self.n_horizon_steps),
             // No factor leads away from the start, or back to it, so large ones do.
             Dial::Moment(moment) => {
-                let steps = match moment.0 / self.step {
-                    0 if factor > 2.4 => self.n_steps / 3,
+                let steps = match moment.0 / self.time_step_ms {
+                    0 if factor > 2.4 => self.n_horizon_steps / 3,
                     steps if steps == 0 || factor < 0.42 => 0,
-                    steps => scaled(steps, self.n_steps - 1),
+                    steps => scaled(steps, self.n_horizon_steps - 1),
                 };
-                *moment = Length(self.step * steps);
+                *moment = Length(self.time_step_ms * steps);
             }
             Dial::Rate(rate) => {
-                rate.count = (two_digits(100.0 * rate.per_day() * factor).max(1) as f64 / 100.0).min(MAX_FILLERS);
+                rate.count = (two_digits(100.0 * rate.per_day() * factor).max(1) as f64 / 100.0).min(MAX_DECOYS_PER_DAY);
                 rate.within = Length::days(1);
             }
         }

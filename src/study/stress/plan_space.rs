@@ -18,10 +18,10 @@ const MAX_MOVES: usize = 8;
 /// The plans against one rule set, within some terms.
 pub struct Space {
     /// What every plan has from the scenario: how good its covers are, how long thefts stay hidden.
-    blank: Plan,
+    base: Plan,
     surfaces: Vec<AttackSurface>,
     /// How many can sit in each body.
-    members: BTreeMap<String, u32>,
+    seats_by_body: BTreeMap<String, u32>,
     goal: Goal,
     pub(super) scaler: Scaler,
 }
@@ -41,10 +41,10 @@ impl Space {
                 );
             }
         }
-        let blank = Plan { budget: terms.budget, plan: Vec::new(), ..Plan::of(&scenario.resolved) };
+        let base = Plan { budget: terms.budget, plan: Vec::new(), ..Plan::of(&scenario.resolved) };
         let capacity = |body: &Body| body.members(&scenario.groups).max(body.seats(&scenario.groups));
-        let members = scenario.bodies.iter().map(|body| (body.name.clone(), capacity(body))).collect();
-        Space { blank, surfaces, members, goal: terms.goal, scaler: Scaler::of(scenario, ledger) }
+        let seats_by_body = scenario.bodies.iter().map(|body| (body.name.clone(), capacity(body))).collect();
+        Space { base, surfaces, seats_by_body, goal: terms.goal, scaler: Scaler::of(scenario, ledger) }
     }
 
     /// Where a search begins: each leading move alone, with one, most and all of a group; and each with whatever may get it through.
@@ -54,11 +54,11 @@ impl Space {
         let mut tiers: [Vec<Plan>; 5] = Default::default();
         for surface in &self.surfaces {
             let mut keys = BTreeSet::new();
-            for lead in surface.sketches.iter().filter(|step| self.leads(step)) {
+            for lead in surface.sketches.iter().filter(|step| self.is_goal_move(step)) {
                 let is_theft = lead.role() == Role::Theft;
                 let with = |seats, aids: &[Move]| {
                     let habits = if is_theft { &surface.habits[..] } else { &[] };
-                    self.plan(surface, seats, [aids, std::slice::from_ref(lead), habits].concat())
+                    self.build_plan(surface, seats, [aids, std::slice::from_ref(lead), habits].concat())
                 };
                 let sizes = key_insider_counts(surface.members);
                 let is_bold = keys.insert(lead.key());
@@ -76,7 +76,7 @@ impl Space {
                 .flat_map(|siege| insider_counts(surface).map(move |seats| (siege, seats)))
             {
                 let recruits = surface.recruits.chunks(1).chain([&[][..]]);
-                tiers[2].extend(recruits.map(|recruit| self.plan(surface, seats, [recruit, siege].concat())));
+                tiers[2].extend(recruits.map(|recruit| self.build_plan(surface, seats, [recruit, siege].concat())));
             }
         }
         tiers
@@ -97,11 +97,11 @@ impl Space {
             for coalition in surface.coalitions.iter().rev().take(2) {
                 let moves = [coalition, &[theft(0.9, 0.9)][..], &surface.habits].concat();
                 plans.extend(
-                    key_insider_counts(surface.members).into_iter().map(|seats| self.plan(surface, seats, moves.clone())),
+                    key_insider_counts(surface.members).into_iter().map(|seats| self.build_plan(surface, seats, moves.clone())),
                 );
             }
             for (takes, asks) in [(1.15 * enough, 0.85), (1.04 * enough, 0.94)] {
-                plans.push(self.plan(surface, 1, [&[theft(takes, asks)][..], &surface.habits].concat()));
+                plans.push(self.build_plan(surface, 1, [&[theft(takes, asks)][..], &surface.habits].concat()));
             }
         }
         plans
@@ -113,36 +113,36 @@ impl Space {
         for (surface, margin) in self.surfaces.iter().flat_map(|surface| [1.001, 1.05].map(|margin| (surface, margin))) {
             for siege in surface.sieges(Ratio::percent(((100.0 * bar * margin) as u64 + 1).min(100))) {
                 let hasty: Vec<Move> = siege.iter().filter(|step| step.key() != "pace").cloned().collect();
-                plans.extend([hasty, siege].map(|moves| self.plan(surface, 1, moves)));
+                plans.extend([hasty, siege].map(|moves| self.build_plan(surface, 1, moves)));
             }
         }
         plans
     }
 
     /// The people of a plan, and what gets its requests through, in a siege.
-    fn as_sieges(&self, plan: &Plan) -> Vec<Plan> {
+    fn siege_variants(&self, plan: &Plan) -> Vec<Plan> {
         let aids = || plan.plan.iter().filter(|step| step.role() <= Role::Lever && step.key() != "ambush").cloned();
-        let Some(surface) = self.surface_of(plan) else { return Vec::new() };
+        let Some(surface) = self.attack_surface_of(plan) else { return Vec::new() };
         let sieges = surface.sieges(Ratio::percent(100)).into_iter();
-        sieges.map(|siege| self.plan(surface, plan.insiders.seats, aids().chain(siege).collect())).collect()
+        sieges.map(|siege| self.build_plan(surface, plan.insiders.seats, aids().chain(siege).collect())).collect()
     }
 
     /// Plans that were made for other rules. Insiders who may not ask here keep their seats, as many or all, behind somebody who may.
     pub fn adapted<'p>(&self, plans: impl Iterator<Item = &'p Plan>) -> Vec<Plan> {
         let mut all = Vec::new();
         for plan in plans {
-            let Some(old) = self.surface_of(plan).filter(|surface| !self.can_lead(surface)) else {
+            let Some(old) = self.attack_surface_of(plan).filter(|surface| !self.serves_goal(surface)) else {
                 all.push(plan.clone());
                 continue;
             };
-            for surface in self.surfaces.iter().filter(|surface| surface.kind == old.kind && self.can_lead(surface)).take(2) {
+            for surface in self.surfaces.iter().filter(|surface| surface.kind == old.kind && self.serves_goal(surface)).take(2) {
                 let ring = surface.recruits.iter().find_map(|step| match step {
                     Move::Recruit(recruit) if old.bodies.contains(&recruit.body) => Some(recruit),
                     _ => None,
                 });
                 for seats in [plan.insiders.seats, old.members] {
                     let ring = ring.map(|ring| Move::Recruit(Recruit { seats, ..ring.clone() }));
-                    all.push(self.plan(surface, 1, ring.into_iter().chain(plan.plan.iter().cloned()).collect()));
+                    all.push(self.build_plan(surface, 1, ring.into_iter().chain(plan.plan.iter().cloned()).collect()));
                 }
             }
         }
@@ -153,8 +153,8 @@ impl Space {
     pub fn with_one_more(&self, plan: &Plan) -> Vec<Plan> {
         let with = |at: usize| {
             let mut plan = plan.clone();
-            *people(&mut plan, at)? += 1;
-            plan.plan.iter_mut().for_each(|step| self.keep_within_body(step));
+            *head_count_mut(&mut plan, at)? += 1;
+            plan.plan.iter_mut().for_each(|step| self.clamp_to_body_size(step));
             Some(plan)
         };
         (0..=plan.plan.len()).filter_map(with).collect()
@@ -162,12 +162,12 @@ impl Space {
 
     /// The plan with each kind of ambush.
     pub fn in_ambush(&self, plan: &Plan) -> Vec<Plan> {
-        let Some(surface) = self.surface_of(plan) else { return Vec::new() };
+        let Some(surface) = self.attack_surface_of(plan) else { return Vec::new() };
         surface
             .sketches
             .iter()
             .filter(|step| step.key() == "ambush")
-            .flat_map(|step| self.with(surface, plan, step).into_iter().take(1))
+            .flat_map(|step| self.having(surface, plan, step).into_iter().take(1))
             .collect()
     }
 
@@ -185,7 +185,7 @@ impl Space {
     pub fn with_fewer(plan: &Plan, at: usize) -> Vec<Plan> {
         let with = |fewer: u32| {
             let mut plan = plan.clone();
-            (fewer < std::mem::replace(people(&mut plan, at)?, fewer)).then_some(plan)
+            (fewer < std::mem::replace(head_count_mut(&mut plan, at)?, fewer)).then_some(plan)
         };
         (1..40).map_while(with).collect()
     }
@@ -198,13 +198,13 @@ impl Space {
         let next = match dice.below(13) {
             0..4 => Some(self.scaler.scaled(plan, |at| if at == dial { factors[at] } else { 1.0 })),
             4..6 => Some(self.scaler.scaled(plan, |at| factors[at])),
-            6 => any(self.simpler(plan), dice),
-            7..9 => self.with_other_people(plan, dice),
-            9 => any(self.as_sieges(plan), dice),
-            _ => self.with_another_move(plan, dice),
+            6 => pick_random(self.simpler(plan), dice),
+            7..9 => self.with_varied_head_count(plan, dice),
+            9 => pick_random(self.siege_variants(plan), dice),
+            _ => self.with_random_move(plan, dice),
         };
         let mut next = next.unwrap_or_else(|| plan.clone());
-        next.plan.iter_mut().for_each(|step| self.keep_within_body(step));
+        next.plan.iter_mut().for_each(|step| self.clamp_to_body_size(step));
         if dice.below(3) == 0 { self.neighbour(&next, dice) } else { next }
     }
 
@@ -217,86 +217,87 @@ impl Space {
 
     /// Every plan that is one step away: with one number turned, with any move as it begins, with fewer or with more people.
     pub fn steps(&self, plan: &Plan) -> Vec<Plan> {
-        let surfaces = self.surface_of(plan).into_iter();
+        let surfaces = self.attack_surface_of(plan).into_iter();
         let moves =
-            surfaces.flat_map(|surface| surface.sketches.iter().flat_map(|sketch| self.with(surface, plan, sketch))).collect();
-        [self.rescalings(plan), moves, self.as_sieges(plan), self.simpler(plan), self.with_one_more(plan)].concat()
+            surfaces.flat_map(|surface| surface.sketches.iter().flat_map(|sketch| self.having(surface, plan, sketch))).collect();
+        [self.rescalings(plan), moves, self.siege_variants(plan), self.simpler(plan), self.with_one_more(plan)].concat()
     }
 
     /// A plan without one of its moves, or with an insider less.
     pub fn simpler(&self, plan: &Plan) -> Vec<Plan> {
         let without = |at: usize| Plan { plan: [&plan.plan[..at], &plan.plan[at + 1..]].concat(), ..plan.clone() };
         let fewer = Plan { insiders: InsidersFile { seats: plan.insiders.seats - 1, ..plan.insiders.clone() }, ..plan.clone() };
-        let is_whole = |plan: &Plan| plan.insiders.seats > 0 && plan.plan.iter().any(|step| self.leads(step));
+        let is_whole = |plan: &Plan| plan.insiders.seats > 0 && plan.plan.iter().any(|step| self.is_goal_move(step));
         (0..plan.plan.len()).map(without).chain([fewer]).filter(is_whole).collect()
     }
 
     /// Keys of the moves that some plan can have.
     pub fn moves(&self) -> impl Iterator<Item = &'static str> {
-        self.surfaces.iter().filter(|surface| self.can_lead(surface)).flat_map(|surface| &surface.sketches).map(Move::key)
+        self.surfaces.iter().filter(|surface| self.serves_goal(surface)).flat_map(|surface| &surface.sketches).map(Move::key)
     }
 
-    fn surface_of(&self, plan: &Plan) -> Option<&AttackSurface> {
+    fn attack_surface_of(&self, plan: &Plan) -> Option<&AttackSurface> {
         self.surfaces.iter().find(|surface| surface.is_of(plan))
     }
 
     /// Whether a move goes for the goal by itself.
-    fn leads(&self, step: &Move) -> bool {
+    fn is_goal_move(&self, step: &Move) -> bool {
         step.role() == if self.goal.is_theft() { Role::Theft } else { Role::Nuisance }
     }
 
-    fn can_lead(&self, surface: &AttackSurface) -> bool {
-        surface.sketches.iter().any(|step| self.leads(step))
+    fn serves_goal(&self, surface: &AttackSurface) -> bool {
+        surface.sketches.iter().any(|step| self.is_goal_move(step))
     }
 
-    fn with_other_people(&self, plan: &Plan, dice: &mut Stream) -> Option<Plan> {
+    fn with_varied_head_count(&self, plan: &Plan, dice: &mut Stream) -> Option<Plan> {
         let (stays, seats) = (dice.below(2) == 0, plan.insiders.seats);
-        let surface = any(self.surfaces.iter().filter(|surface| self.can_lead(surface) && surface.is_of(plan) == stays), dice)?;
+        let surface =
+            pick_random(self.surfaces.iter().filter(|surface| self.serves_goal(surface) && surface.is_of(plan) == stays), dice)?;
         let near = if stays { [seats + 1, 2 * seats] } else { [seats; 2] };
         let is_of_use = |step: &&Move| {
             let Move::Recruit(own) = step else { return true };
             surface.recruits.iter().any(|other| matches!(other, Move::Recruit(other) if other.body == own.body))
         };
         let moves = plan.plan.iter().filter(is_of_use).cloned().collect();
-        Some(self.plan(surface, any(key_insider_counts(surface.members).into_iter().chain(near), dice)?, moves))
+        Some(self.build_plan(surface, pick_random(key_insider_counts(surface.members).into_iter().chain(near), dice)?, moves))
     }
 
     /// The lot falls on a role first, then on a move: one with many sketches is no likelier to help than one with few.
-    fn with_another_move(&self, plan: &Plan, dice: &mut Stream) -> Option<Plan> {
-        let surface = self.surface_of(plan)?;
+    fn with_random_move(&self, plan: &Plan, dice: &mut Stream) -> Option<Plan> {
+        let surface = self.attack_surface_of(plan)?;
         let sketches = || surface.sketches.iter();
-        let role = any(sketches().map(|step| step.role()).collect::<BTreeSet<_>>(), dice)?;
-        let key = any(sketches().filter(|step| step.role() == role).map(Move::key).collect::<BTreeSet<_>>(), dice)?;
-        any(self.with(surface, plan, any(sketches().filter(|step| step.key() == key), dice)?), dice)
+        let role = pick_random(sketches().map(|step| step.role()).collect::<BTreeSet<_>>(), dice)?;
+        let key = pick_random(sketches().filter(|step| step.role() == role).map(Move::key).collect::<BTreeSet<_>>(), dice)?;
+        pick_random(self.having(surface, plan, pick_random(sketches().filter(|step| step.key() == key), dice)?), dice)
     }
 
     /// Eleven of a body of seven do what seven do, but read as nonsense, and no small step leads from them to six.
-    fn keep_within_body(&self, step: &mut Move) {
+    fn clamp_to_body_size(&self, step: &mut Move) {
         if let Move::Recruit(Recruit { body, seats, .. }) | Move::Bribe(Bribe { body, seats, .. }) = step {
-            *seats = self.members.get(body).map_or(*seats, |members| (*seats).min(*members));
+            *seats = self.seats_by_body.get(body).map_or(*seats, |members| (*seats).min(*members));
         }
     }
 
     /// A plan with one move more, and with it in the place of its like.
-    fn with(&self, surface: &AttackSurface, plan: &Plan, new: &Move) -> Vec<Plan> {
+    fn having(&self, surface: &AttackSurface, plan: &Plan, new: &Move) -> Vec<Plan> {
         let is_like = |old: &Move| old.key() == new.key() || old.role() == Role::Theft && new.role() == Role::Theft;
         let instead: Vec<Move> = plan.plan.iter().filter(|old| !is_like(old)).cloned().collect();
         let besides =
             (new.role() != Role::Habit && instead.len() < plan.plan.len() && !plan.plan.contains(new)).then(|| plan.plan.clone());
         let lists = [Some(instead), besides].into_iter().flatten().filter(|moves| moves.len() < MAX_MOVES);
-        lists.map(|moves| self.plan(surface, plan.insiders.seats, [moves, vec![new.clone()]].concat())).collect()
+        lists.map(|moves| self.build_plan(surface, plan.insiders.seats, [moves, vec![new.clone()]].concat())).collect()
     }
 
     /// People and votes are won before anything is asked for.
-    fn plan(&self, surface: &AttackSurface, seats: u32, mut moves: Vec<Move>) -> Plan {
+    fn build_plan(&self, surface: &AttackSurface, seats: u32, mut moves: Vec<Move>) -> Plan {
         moves.sort_by_key(|step| step.role());
         let insiders = InsidersFile { group: surface.group.clone(), seats: seats.min(surface.members) };
-        self.scaler.scaled(&Plan { insiders, kind: surface.kind.clone(), plan: moves, ..self.blank.clone() }, |_| 1.0)
+        self.scaler.scaled(&Plan { insiders, kind: surface.kind.clone(), plan: moves, ..self.base.clone() }, |_| 1.0)
     }
 }
 
 /// How many people a move of a plan has; behind the last move, how many insiders it begins with.
-fn people(plan: &mut Plan, at: usize) -> Option<&mut u32> {
+fn head_count_mut(plan: &mut Plan, at: usize) -> Option<&mut u32> {
     match plan.plan.get_mut(at) {
         Some(Move::Recruit(Recruit { seats, .. }) | Move::Bribe(Bribe { seats, .. })) => Some(seats),
         Some(_) => None,
@@ -305,7 +306,7 @@ fn people(plan: &mut Plan, at: usize) -> Option<&mut u32> {
 }
 
 /// One of these, by lot.
-fn any<T>(all: impl IntoIterator<Item = T>, dice: &mut Stream) -> Option<T> {
+fn pick_random<T>(all: impl IntoIterator<Item = T>, dice: &mut Stream) -> Option<T> {
     let mut all: Vec<T> = all.into_iter().collect();
     (!all.is_empty()).then(|| all.swap_remove(dice.below(all.len())))
 }

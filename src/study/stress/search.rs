@@ -21,7 +21,7 @@ use super::{Halt, Plan};
 use std::collections::BTreeSet;
 
 /// Ideas that are refined, round by round: with few runs, and with many.
-const ROUNDS: [(usize, usize); 5] = [(4, 12), (2, 7), (2, 4), (1, 3), (1, 1)];
+const N_REFINED_BY_ROUND: [(usize, usize); 5] = [(4, 12), (2, 7), (2, 4), (1, 3), (1, 1)];
 
 impl Search<'_, '_> {
     /// One run of each opening, or of as many as there are runs for; plain ones first. Says how many openings there are.
@@ -43,7 +43,7 @@ impl Search<'_, '_> {
 
     /// The best plan of each idea, the best first, from openings that were screened and from plans that are known.
     pub fn refine(&mut self, screened: &[Contender], known: &[Plan], runs: u64) -> Result<Vec<Contender>, Halt> {
-        let rounds = ROUNDS.map(|(least, most)| (most * runs.isqrt() as usize / 130).clamp(least, most));
+        let rounds = N_REFINED_BY_ROUND.map(|(least, most)| (most * runs.isqrt() as usize / 130).clamp(least, most));
         let objective = self.objective;
         // What is wasteful as it is sketched may pay when it is refined.
         self.objective = if objective == Objective::Return(1.0) { Objective::Return(0.5) } else { objective };
@@ -60,7 +60,7 @@ impl Search<'_, '_> {
             for leader in field.iter_mut().take(n) {
                 let own = leader.idea();
                 let is_free = |one: &Contender| one.idea() == own || !taken.contains(&one.idea());
-                *leader = self.climb(leader.clone(), &is_free, runs / 8 / n as u64)?;
+                *leader = self.hill_climb(leader.clone(), &is_free, runs / 8 / n as u64)?;
                 taken.insert(leader.idea());
             }
             field = self.run_round(field, runs / 60)?;
@@ -76,7 +76,7 @@ impl Search<'_, '_> {
         let mut field = self.run_round(self.enter(plans), runs / 25)?;
         let (rest, mut finalists) = (field.split_off(field.len().min(2)), Vec::new());
         for Contender { plan, .. } in field {
-            finalists.extend([self.simplify(plan.clone(), runs / 50)?, self.trim(plan)?]);
+            finalists.extend([self.simplify_plan(plan.clone(), runs / 50)?, self.trim(plan)?]);
         }
         let mut finalists = self.run_round(self.enter(finalists), runs / 20)?;
         // Few runs favour the ring that is one short: it saves a little always, and loses everything seldom.
@@ -97,23 +97,23 @@ impl Search<'_, '_> {
         let insured = first().chain(bolder).flat_map(|plan| self.space.with_reserve(&plan));
         let field = self.enter(first().take(1).chain(insured));
         let Some(winner) = self.race(field, 2, runs)?.into_iter().next() else { return Ok(ranking) };
-        let plain = self.simplify(winner.plan.clone(), runs / 6)?;
+        let plain = self.simplify_plan(winner.plan.clone(), runs / 6)?;
         let winner = self.run_round(self.enter([winner.plan, plain]), runs / 4)?.into_iter().take(1);
         Ok(best_per_idea(winner.chain(ranking).collect()).collect())
     }
 
     /// Up to `n` plans that are other holes than the best and than each other, from whatever was seen on the way to it.
     pub fn others(&mut self, best: &Contender, seen: Vec<Contender>, n: usize, runs: u64) -> Result<Vec<Contender>, Halt> {
-        let hopeful = select_survivors(self.by_fronts(seen), (runs / 40).max(4) as usize, 8 * n);
+        let hopeful = select_survivors(self.sort_by_pareto_front(seen), (runs / 40).max(4) as usize, 8 * n);
         let field = self.run_round(self.enter(hopeful.into_iter().map(|contender| contender.plan)), runs / 4)?;
         let (mut plans, each) = (Vec::new(), runs / (n as u64 + 2));
-        for leader in self.distinct(best, field).take(n + 2) {
+        for leader in self.distinct_attacks(best, field).take(n + 2) {
             let hole = leader.idea().hole();
-            let top = self.climb(leader, &|one| one.idea().hole() == hole, each / 2)?;
-            plans.push(self.simplify(top.plan, each / 10)?);
+            let top = self.hill_climb(leader, &|one| one.idea().hole() == hole, each / 2)?;
+            plans.push(self.simplify_plan(top.plan, each / 10)?);
         }
         let field = self.run_round(self.enter(plans), runs / 12)?;
-        Ok(self.distinct(best, field).take(n).collect())
+        Ok(self.distinct_attacks(best, field).take(n).collect())
     }
 
     /// The best plan of one insider without help, from whatever was seen.
@@ -122,24 +122,24 @@ impl Search<'_, '_> {
         let field =
             self.enter(select_survivors(hopeful, (runs / 12).max(4) as usize, 4).into_iter().map(|contender| contender.plan));
         let Some(leader) = self.race(field, 1, runs / 4)?.into_iter().next() else { return Ok(None) };
-        let top = self.climb(leader, &Contender::is_alone, runs * 2 / 3)?;
-        Ok(Some(Contender { plan: self.simplify(top.plan, runs / 20)?, ..top }))
+        let top = self.hill_climb(leader, &Contender::is_alone, runs * 2 / 3)?;
+        Ok(Some(Contender { plan: self.simplify_plan(top.plan, runs / 20)?, ..top }))
     }
 
     /// The best plan of each hole but that of `best`, by fronts.
-    fn distinct(&self, best: &Contender, ranking: Vec<Contender>) -> impl Iterator<Item = Contender> + use<> {
+    fn distinct_attacks(&self, best: &Contender, ranking: Vec<Contender>) -> impl Iterator<Item = Contender> + use<> {
         let (first, mut field) = (best.idea().hole(), vec![best.clone()]);
         for one in ranking {
             if field.iter().all(|better| better.idea().hole() != one.idea().hole() && !one.is_variant_of(better)) {
                 field.push(one);
             }
         }
-        self.by_fronts(field).into_iter().filter(move |one| one.idea().hole() != first)
+        self.sort_by_pareto_front(field).into_iter().filter(move |one| one.idea().hole() != first)
     }
 
     /// Those that do damage: first all that are cheaper by a fifth than any better one, then those of the rest that are, and so on.
     /// The best on each route is among the first whatever it costs, since another rule has to stop it. What does not pay comes last.
-    fn by_fronts(&self, mut field: Vec<Contender>) -> Vec<Contender> {
+    fn sort_by_pareto_front(&self, mut field: Vec<Contender>) -> Vec<Contender> {
         field.retain(|one| one.mean(|episode| self.damage(episode)) > 0.0);
         let (mut least_prices, mut ways) = (vec![f64::INFINITY; field.len()], BTreeSet::new());
         let place = |one: Contender| {
@@ -159,7 +159,7 @@ impl Search<'_, '_> {
     ///
     /// # Source
     /// The (1 + lambda) strategy (Beyer and Schwefel 2002), with a race for its selection (Heidrich-Meisner and Igel 2009).
-    fn climb(&mut self, mut leader: Contender, allows: &dyn Fn(&Contender) -> bool, runs: u64) -> Result<Contender, Halt> {
+    fn hill_climb(&mut self, mut leader: Contender, allows: &dyn Fn(&Contender) -> bool, runs: u64) -> Result<Contender, Halt> {
         let n_steps = (runs / 20).isqrt().max(1);
         let runs = runs / n_steps;
         let size = (runs * 2 / 5).clamp(2, 48) as usize;
@@ -180,7 +180,7 @@ impl Search<'_, '_> {
     }
 
     /// Drops moves and insiders, one at a time, while the plan is no worse without them; so many runs for each try.
-    fn simplify(&mut self, mut plan: Plan, runs: u64) -> Result<Plan, Halt> {
+    fn simplify_plan(&mut self, mut plan: Plan, runs: u64) -> Result<Plan, Halt> {
         loop {
             let field = self.enter([vec![plan.clone()], self.space.simpler(&plan)].concat());
             match self.race(field, 1, runs)?.into_iter().next() {

@@ -19,7 +19,7 @@ use std::collections::{BTreeMap, BTreeSet};
 pub const FIRST_REPLICATE: u64 = 1 << 32;
 
 /// What a move, or a wait before one, must bring to stay in a plan, share of the money.
-const PARSIMONY: f64 = 0.003;
+const COMPLEXITY_PENALTY: f64 = 0.003;
 
 /// What a search makes as large as it can.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -43,24 +43,28 @@ pub struct Contender {
 /// it through.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Idea {
-    kind: String,
-    way: (u64, u64),
-    means: BTreeSet<&'static str>,
+    decision_kind: String,
+    masks: (u64, u64),
+    tactic_names: BTreeSet<&'static str>,
     /// Brazen theft and overcharging are two hills, and one hole.
-    is_brazen: bool,
+    is_outright_theft: bool,
     /// Bodies in which people are won over.
-    recruits: BTreeSet<String>,
+    recruited_bodies: BTreeSet<String>,
 }
 
 impl Idea {
     /// The kind of decision, and the stages that a request meets.
     pub fn route(&self) -> (String, u64) {
-        (self.kind.clone(), self.way.0)
+        (self.decision_kind.clone(), self.masks.0)
     }
 
     /// As it is told. To buy every body on the way is one idea, whichever way it is.
     pub fn hole(self) -> Idea {
-        if !self.recruits.is_empty() && self.way.0 == self.way.1 { Idea::default() } else { Idea { is_brazen: false, ..self } }
+        if !self.recruited_bodies.is_empty() && self.masks.0 == self.masks.1 {
+            Idea::default()
+        } else {
+            Idea { is_outright_theft: false, ..self }
+        }
     }
 }
 
@@ -69,10 +73,10 @@ impl Contender {
     pub fn is_variant_of(&self, other: &Contender) -> bool {
         let ([own, theirs], prices) =
             ([self, other].map(Contender::idea), [self, other].map(|one| one.mean(|run| run.price as f64)));
-        let has_same_means =
-            own.way == theirs.way && (own.means.is_superset(&theirs.means) || own.means.is_subset(&theirs.means));
+        let has_same_means = own.masks == theirs.masks
+            && (own.tactic_names.is_superset(&theirs.tactic_names) || own.tactic_names.is_subset(&theirs.tactic_names));
         own.route() == theirs.route()
-            && (has_same_means || !own.recruits.is_disjoint(&theirs.recruits))
+            && (has_same_means || !own.recruited_bodies.is_disjoint(&theirs.recruited_bodies))
             && (0.7..1.4).contains(&(prices[0] / prices[1]))
     }
 
@@ -91,20 +95,26 @@ impl Contender {
         for episode in &self.episodes {
             *ways.entry(((episode.way, episode.majorities), episode.is_brazen)).or_insert(0) += 1 + u128::from(episode.taken);
         }
-        let (way, is_brazen) = ways.into_iter().max_by_key(|(_, weight)| *weight).unwrap_or_default().0;
+        let (masks, is_outright_theft) = ways.into_iter().max_by_key(|(_, weight)| *weight).unwrap_or_default().0;
         let steals = self.plan.plan.iter().any(|step| step.role() == Role::Theft);
         let means = self
             .plan
             .plan
             .iter()
-            .filter(|step| step.role() == Role::Lever && way.0 != way.1 || !steals && step.role() == Role::Nuisance);
+            .filter(|step| step.role() == Role::Lever && masks.0 != masks.1 || !steals && step.role() == Role::Nuisance);
         // Whoever asks for nothing is known by where it sits.
         let asks = self.plan.plan.iter().any(|step| step.inflow().is_some());
         let kind = if asks { &self.plan.kind } else { &self.plan.insiders.group };
         let body =
             |step: &Move| if let Move::Recruit(Recruit { body, if_left: None, .. }) = step { Some(body.clone()) } else { None };
-        let recruits = self.plan.plan.iter().filter_map(body).collect();
-        Idea { kind: kind.clone(), way, means: means.map(|step| step.key()).collect(), is_brazen, recruits }
+        let recruited_bodies = self.plan.plan.iter().filter_map(body).collect();
+        Idea {
+            decision_kind: kind.clone(),
+            masks,
+            tactic_names: means.map(|step| step.key()).collect(),
+            is_outright_theft,
+            recruited_bodies,
+        }
     }
 }
 
@@ -117,21 +127,21 @@ pub struct Search<'s, 'a> {
     pub objective: Objective,
     pub dice: Stream,
     /// See [`Episode::damage`].
-    usual: f64,
+    baseline: f64,
     next_replicate: u64,
 }
 
 impl<'s, 'a> Search<'s, 'a> {
     /// One with dice of its own for each name of a step; under all rule sets the same.
     pub fn new(lab: &'s mut Lab<'a>, rules: &'s Scenario, terms: &Terms, step: &str) -> Result<Self, Halt> {
-        let (usual, key) = (lab.usual(rules, terms, FIRST_REPLICATE)?, Key::of(step));
+        let (baseline, key) = (lab.baseline(rules, terms, FIRST_REPLICATE)?, Key::of(step));
         let dice = Dice::new(rules.seed, 0).stream(Purpose::Search, key, Key::NONE, 0);
         let (space, next_replicate) = (Space::of(rules, terms), 2 * FIRST_REPLICATE + (key.0 >> 4));
-        Ok(Search { lab, rules, terms: terms.clone(), space, objective: Objective::Return(1.0), dice, usual, next_replicate })
+        Ok(Search { lab, rules, terms: terms.clone(), space, objective: Objective::Return(1.0), dice, baseline, next_replicate })
     }
 
     pub fn damage(&self, episode: &Episode) -> f64 {
-        episode.damage(self.terms.goal, self.usual)
+        episode.damage(self.terms.goal, self.baseline)
     }
 
     /// Damage less a part of the price. Money is counted as it comes, not as a share of what happened to be paid in.
@@ -158,14 +168,14 @@ impl<'s, 'a> Search<'s, 'a> {
                 0.2 * math::ln(successes(self.terms.goal.threshold(self.rules)).max(1e-30) / price)
             }
         };
-        worth - PARSIMONY * (contender.plan.plan.len() + Scaler::n_delays(&contender.plan)) as f64
+        worth - COMPLEXITY_PENALTY * (contender.plan.plan.len() + Scaler::n_delays(&contender.plan)) as f64
     }
 
     /// Each of these plans once, within the terms, before any run.
     pub fn enter(&self, plans: impl IntoIterator<Item = Plan>) -> Vec<Contender> {
         let mut known = BTreeSet::new();
         let plans = plans.into_iter().map(|plan| Plan { budget: self.terms.budget, ..plan });
-        let plans = plans.filter(|plan| plan.plan.iter().all(|step| self.terms.allows(step)) && known.insert(plan.inline()));
+        let plans = plans.filter(|plan| plan.plan.iter().all(|step| self.terms.allows_move(step)) && known.insert(plan.inline()));
         plans.map(|plan| Contender { plan, episodes: Vec::new() }).collect()
     }
 

@@ -23,7 +23,7 @@ use std::collections::BTreeSet;
 const MIN_SPARE_DRAWS_PER_SLOPE: usize = 2;
 
 /// A draw of the other levers: a point with it, and what came out.
-struct Draw {
+struct LeverDraw {
     point: usize,
     value: f64,
 }
@@ -37,23 +37,23 @@ pub struct Adjustment<'v> {
     /// By setting, what each of the other levers does there per unit; empty where nothing was taken out.
     slopes: Vec<Vec<f64>>,
     /// Degrees of freedom of the covariance.
-    freedom: f64,
+    deg_freedom: f64,
 }
 
 /// The values of a metric, one per row, with the linear effect of the other levers taken out; the values themselves where levers were
 /// not drawn, and where a setting has too few draws to tell.
 pub fn adjust_for_other_levers<'v>(tables: &Tables, settings: &Settings, values: &'v [Option<f64>]) -> Adjustment<'v> {
     let as_they_are =
-        || Adjustment { values: Cow::Borrowed(values), covariance: Vec::new(), slopes: Vec::new(), freedom: f64::INFINITY };
+        || Adjustment { values: Cow::Borrowed(values), covariance: Vec::new(), slopes: Vec::new(), deg_freedom: f64::INFINITY };
     if settings.over != Over::Draws || !settings.along.is_empty() {
         return as_they_are();
     }
     let column = Column(tables, values);
-    let of = |setting: usize| -> Vec<Draw> {
+    let of = |setting: usize| -> Vec<LeverDraw> {
         let means = settings.by_unit(&column, setting).into_iter();
-        means.filter_map(|(beside, value)| Some(Draw { point: settings.drawn(setting, beside)?, value })).collect()
+        means.filter_map(|(beside, value)| Some(LeverDraw { point: settings.drawn(setting, beside)?, value })).collect()
     };
-    let draws: Vec<Vec<Draw>> = (0..settings.len()).map(of).collect();
+    let draws: Vec<Vec<LeverDraw>> = (0..settings.len()).map(of).collect();
     let n = draws.iter().map(Vec::len).sum::<usize>();
     let inputs = centred_covariates(tables, settings, &draws);
     let (mut held, mut slopes, mut from) = (values.to_vec(), Vec::new(), 0);
@@ -69,17 +69,17 @@ pub fn adjust_for_other_levers<'v>(tables: &Tables, settings: &Settings, values:
         let mean = own.iter().zip(&shifts).map(|(draw, shift)| draw.value - shift).sum::<f64>() / own.len() as f64;
         for (draw, shift) in own.iter().zip(shifts) {
             for point in settings.like(setting, draw.point) {
-                for (_, row) in &tables.of_point[point] {
+                for (_, row) in &tables.point_rows[point] {
                     held[*row] = values[*row].map(|value| mean + wider * (value - shift - mean));
                 }
             }
         }
         slopes.push(effects);
     }
-    let freedom = n as f64 - 1.0;
-    let product = |a: &[f64], b: &[f64]| a.iter().zip(b).map(|(a, b)| a * b).sum::<f64>() / freedom / n as f64;
+    let deg_freedom = n as f64 - 1.0;
+    let product = |a: &[f64], b: &[f64]| a.iter().zip(b).map(|(a, b)| a * b).sum::<f64>() / deg_freedom / n as f64;
     let covariance = inputs.iter().map(|a| inputs.iter().map(|b| product(a, b)).collect()).collect();
-    Adjustment { values: Cow::Owned(held), covariance, slopes, freedom }
+    Adjustment { values: Cow::Owned(held), covariance, slopes, deg_freedom }
 }
 
 impl Adjustment<'_> {
@@ -103,12 +103,12 @@ impl Adjustment<'_> {
     fn standard_error(&self, slopes: &[f64]) -> Error {
         let row = |covariance: &Vec<f64>| covariance.iter().zip(slopes).map(|(stray, slope)| stray * slope).sum::<f64>();
         let variance: f64 = self.covariance.iter().map(row).zip(slopes).map(|(row, slope)| row * slope).sum();
-        Error { size: math::sqrt(variance.max(0.0)), freedom: self.freedom }
+        Error { size: math::sqrt(variance.max(0.0)), freedom: self.deg_freedom }
     }
 }
 
 /// What the other levers are at all draws, less their mean: numbers as they are, of words all but the first as columns of 0 and 1.
-fn centred_covariates(tables: &Tables, settings: &Settings, draws: &[Vec<Draw>]) -> Vec<Vec<f64>> {
+fn centred_covariates(tables: &Tables, settings: &Settings, draws: &[Vec<LeverDraw>]) -> Vec<Vec<f64>> {
     let mut inputs = Vec::new();
     for axis in (0..tables.axes.len()).filter(|axis| tables.axes[*axis].role == Role::Lever && !settings.by.contains(axis)) {
         let cells = || draws.iter().flatten().map(|draw| tables.points[draw.point].cells[axis].as_str());
@@ -128,7 +128,7 @@ fn centred_covariates(tables: &Tables, settings: &Settings, draws: &[Vec<Draw>])
 }
 
 /// What each of the other levers does to the draws of a setting per unit, and how much wider what is left has to be.
-fn fit_slopes(draws: &[Draw], inputs: &[&[f64]]) -> (Vec<f64>, f64) {
+fn fit_slopes(draws: &[LeverDraw], inputs: &[&[f64]]) -> (Vec<f64>, f64) {
     let outcome: Vec<f64> = draws.iter().map(|draw| draw.value).collect();
     let all: Vec<&[f64]> = inputs.iter().copied().chain([outcome.as_slice()]).collect();
     let mut matrix = correlations(&all, &vec![1.0; draws.len()]);

@@ -11,7 +11,7 @@ impl Tables {
     /// # Errors
     /// When the table cannot be read or names a point that is not there.
     pub fn design(&self) -> Result<Vec<usize>, Error> {
-        let path = self.path.with_file_name("design.csv");
+        let path = self.runs_path.with_file_name("design.csv");
         if !path.is_file() {
             return Ok((0..self.points.len()).collect());
         }
@@ -36,7 +36,7 @@ impl Tables {
     /// # Errors
     /// As [`Tables::values`].
     pub fn by_replicate(&self, metrics: &[usize]) -> Result<Vec<Vec<Vec<Option<f64>>>>, Error> {
-        let mut replicates: Vec<u64> = self.rows.iter().map(|(_, replicate)| *replicate).collect();
+        let mut replicates: Vec<u64> = self.keys.iter().map(|(_, replicate)| *replicate).collect();
         replicates.sort_unstable();
         replicates.dedup();
         let cell = |values: &Vec<Option<f64>>, rows: &Vec<(u64, usize)>| {
@@ -48,6 +48,6 @@ impl Tables {
             cell
         };
         let values = self.values(metrics)?;
-        Ok(values.iter().map(|values| self.of_point.iter().map(|rows| cell(values, rows)).collect()).collect())
+        Ok(values.iter().map(|values| self.point_rows.iter().map(|rows| cell(values, rows)).collect()).collect())
     }
 }

@@ -38,11 +38,11 @@ impl About {
         // Beside runs of one scenario an experiment is somebody's plan.
         let swept = manifest.is_none_or(|manifest| manifest.sweep.is_some()).then(|| document("experiment.toml")).flatten();
         let scenario = document("scenario.toml").unwrap_or_default();
-        let mut names = names(&scenario);
+        let mut names = read_display_names(&scenario);
         let experiment = swept.unwrap_or(scenario);
-        names.extend(self::names(&experiment));
+        names.extend(self::read_display_names(&experiment));
         let word = |key: &str| experiment.get(key).and_then(toml::Value::as_str).unwrap_or_default().to_owned();
-        let lists = |key: &str| experiment.get(key).and_then(toml::Value::as_table).is_some_and(|axes| !is_sampled(axes));
+        let lists = |key: &str| experiment.get(key).and_then(toml::Value::as_table).is_some_and(|axes| !has_sampled_design(axes));
         let ids = experiment.get("metrics").and_then(toml::Value::as_array);
         let reported = ids.into_iter().flatten().filter_map(toml::Value::as_str).map(str::to_owned).collect();
         let stem = folder.canonicalize().ok().and_then(|path| Some(path.file_name()?.to_string_lossy().into_owned()));
@@ -61,13 +61,13 @@ impl About {
     }
 }
 
-fn names(document: &toml::Table) -> BTreeMap<String, String> {
+fn read_display_names(document: &toml::Table) -> BTreeMap<String, String> {
     let table = document.get("names").and_then(toml::Value::as_table);
     table.into_iter().flatten().filter_map(|(of, name)| Some((of.clone(), name.as_str()?.to_owned()))).collect()
 }
 
 /// Whether a table of axes names a design that draws them.
-fn is_sampled(axes: &toml::Table) -> bool {
+fn has_sampled_design(axes: &toml::Table) -> bool {
     let design = axes.get("design").cloned();
     design.and_then(|design| design.try_into::<Design>().ok()).is_some_and(|design| design.samples())
 }

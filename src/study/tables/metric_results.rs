@@ -87,7 +87,7 @@ pub fn answer(tables: &Tables, settings: &Settings, metric: usize, values: &[Opt
     let has_worlds = matches!(settings.over, Over::Listed | Over::Worlds);
     Answer {
         metric,
-        runs: (0..settings.len()).map(|setting| run_counts(tables, settings, setting, values)).collect(),
+        runs: (0..settings.len()).map(|setting| valid_and_total_runs(tables, settings, setting, values)).collect(),
         medians,
         contrasts: baseline_contrasts(settings.len(), question.baseline, compare),
         near,
@@ -127,8 +127,8 @@ fn worst_cases(settings: &Settings, column: &Column, more: bool) -> Vec<Option<W
     all.iter().map(of).collect()
 }
 
-fn run_counts(tables: &Tables, settings: &Settings, setting: usize, values: &[Option<f64>]) -> [usize; 2] {
-    let rows = || settings.points(setting).flat_map(|(_, point)| &tables.of_point[point]);
+fn valid_and_total_runs(tables: &Tables, settings: &Settings, setting: usize, values: &[Option<f64>]) -> [usize; 2] {
+    let rows = || settings.points(setting).flat_map(|(_, point)| &tables.point_rows[point]);
     [rows().filter(|(_, row)| values[*row].is_some()).count(), rows().count()]
 }
 

@@ -64,15 +64,15 @@ pub struct Tables {
     /// Rows that failed and are left out.
     pub failed: u64,
     /// The table of runs.
-    path: PathBuf,
+    runs_path: PathBuf,
     /// Point and replicate of each row that counts.
-    rows: Vec<(u32, u64)>,
+    keys: Vec<(u32, u64)>,
     /// By point: replicate and row, by replicate.
-    of_point: Vec<Vec<(u64, usize)>>,
+    point_rows: Vec<Vec<(u64, usize)>>,
     /// Place of each metric in a row.
-    places: Vec<usize>,
+    metric_cols: Vec<usize>,
     /// Place of the status in a row.
-    status: Option<usize>,
+    status_col: Option<usize>,
 }
 
 /// The values of a metric, one per row of the tables.
@@ -80,19 +80,19 @@ pub struct Column<'t>(pub &'t Tables, pub &'t [Option<f64>]);
 
 impl Values for Column<'_> {
     fn of(&self, point: usize) -> impl Iterator<Item = (u64, f64)> {
-        self.0.of_point[point].iter().filter_map(|(replicate, row)| Some((*replicate, self.1[*row]?)))
+        self.0.point_rows[point].iter().filter_map(|(replicate, row)| Some((*replicate, self.1[*row]?)))
     }
 }
 
 impl Tables {
     /// Rows that count.
     pub fn n_rows(&self) -> usize {
-        self.rows.len()
+        self.keys.len()
     }
 
     /// The point of each row.
     pub fn points_of_rows(&self) -> impl Iterator<Item = usize> {
-        self.rows.iter().map(|(point, _)| *point as usize)
+        self.keys.iter().map(|(point, _)| *point as usize)
     }
 
     /// Which points, of so many runs each, share their luck.
@@ -102,8 +102,8 @@ impl Tables {
                 let cells = self.axes.iter().zip(&self.points[*point].cells);
                 cells.filter(|(axis, _)| axis.role == role).map(|(_, cell)| cell.as_str()).collect::<Vec<&str>>()
             };
-            let mut numbering = settings::Numbering::default();
-            points.iter().map(|point| numbering.number(of_role(point))).collect::<Vec<usize>>()
+            let mut numbering = settings::IndexInterner::default();
+            points.iter().map(|point| numbering.intern(of_role(point))).collect::<Vec<usize>>()
         };
         let worlds = numbered(Role::World);
         Crossing::of(numbered(Role::Lever).into_iter().zip(worlds).map(|(setting, world)| [setting, world]).collect(), runs)

@@ -24,10 +24,10 @@ impl Tables {
     /// When it is no result folder, is not finished, or its tables do not fit together.
     pub fn open(folder: &Path, worlds: &[String]) -> Result<Tables, Error> {
         let manifest = Manifest::read(folder)?;
-        refuse_incomplete_folder(folder, manifest.as_ref())?;
-        let path = folder.join(RUNS);
-        let runs = CsvTable::open(&path)?;
-        let dictionary = Dictionary::of(folder)?;
+        ensure_complete_folder(folder, manifest.as_ref())?;
+        let runs_path = folder.join(RUNS);
+        let runs = CsvTable::open(&runs_path)?;
+        let dictionary = Dictionary::read_from_folder(folder)?;
         if manifest.is_some() && !folder.join(COLUMNS).is_file() {
             // Without it worlds would pass for levers, and another setting for the best.
             let hint = "restore the file, or remove manifest.json too, to read the tables as they are";
@@ -38,33 +38,33 @@ impl Tables {
         let listed = if table.is_file() { Some(read_points(&table, runs.place(SEED).is_some())?) } else { None };
         let (paths, points) = match listed {
             Some((paths, points)) => (paths, Some(points)),
-            None => (runs.header.iter().filter(|name| dictionary.role(name).is_some()).cloned().collect(), None),
+            None => (runs.header.iter().filter(|name| dictionary.axis_role(name).is_some()).cloned().collect(), None),
         };
         let found = scan_rows(&runs, &paths, points.as_deref(), &dictionary)?;
         let points = points.unwrap_or(found.points);
-        if found.rows.is_empty() {
-            let text = if found.failed > 0 { "only runs that failed" } else { "no row" };
-            return Err(refusal(&path, text, "at least one run", "run it again"));
+        if found.keys.is_empty() {
+            let text = if found.n_failed_runs > 0 { "only runs that failed" } else { "no row" };
+            return Err(refusal(&runs_path, text, "at least one run", "run it again"));
         }
         let mut about = About::of(folder, manifest.as_ref());
         let axes = build_axes(&paths, &points, &dictionary, (worlds, &about.names))?;
         let is_metric =
-            |name: &&String| !KEY_COLUMNS.contains(&name.as_str()) && !paths.contains(name) && found.numeric.contains(*name);
+            |name: &&String| !KEY_COLUMNS.contains(&name.as_str()) && !paths.contains(name) && found.numeric_cols.contains(*name);
         let names: Vec<&String> = runs.header.iter().filter(is_metric).collect();
-        let places = names.iter().filter_map(|name| runs.place(name)).collect();
-        let metrics = names.iter().map(|name| dictionary.measure(name)).collect();
+        let metric_cols = names.iter().filter_map(|name| runs.place(name)).collect();
+        let metrics = names.iter().map(|name| dictionary.metric_definition(name)).collect();
         if let Some(manifest) = manifest.as_ref().filter(|manifest| manifest.status == State::Complete) {
-            refuse_count_mismatch(&path, manifest.runs, [found.rows.len() as u64, found.failed])?;
+            ensure_counts_match(&runs_path, manifest.runs, [found.keys.len() as u64, found.n_failed_runs])?;
             about.changed = manifest.changed(folder, &INPUT_FILES)?;
         }
-        let of_point = index_rows_by_point(&path, points.len(), &found.rows)?;
-        let (status, failed, rows) = (runs.place("status"), found.failed, found.rows);
-        Ok(Tables { about, axes, points, metrics, failed, path, rows, of_point, places, status })
+        let point_rows = index_rows_by_point(&runs_path, points.len(), &found.keys)?;
+        let (status_col, failed, keys) = (runs.place("status"), found.n_failed_runs, found.keys);
+        Ok(Tables { about, axes, points, metrics, failed, runs_path, keys, point_rows, metric_cols, status_col })
     }
 }
 
 /// Refuses what is no result folder, or not yet a whole one.
-fn refuse_incomplete_folder(folder: &Path, manifest: Option<&Manifest>) -> Result<(), Error> {
+fn ensure_complete_folder(folder: &Path, manifest: Option<&Manifest>) -> Result<(), Error> {
     let expected = "a result folder with a table `runs.csv`";
     let hint = "`folkmoot run` and `folkmoot sweep` write one under `output/`";
     if !folder.is_dir() {
@@ -92,7 +92,7 @@ fn refuse_incomplete_folder(folder: &Path, manifest: Option<&Manifest>) -> Resul
 }
 
 /// Refuses a table with other rows than the manifest counts.
-fn refuse_count_mismatch(path: &Path, runs: Counts, found: [u64; 2]) -> Result<(), Error> {
+fn ensure_counts_match(path: &Path, runs: Counts, found: [u64; 2]) -> Result<(), Error> {
     let (said, count) = ([runs.ok, runs.failed()], |[ok, failed]: [u64; 2]| format!("{ok} runs and {failed} that failed"));
     if said == found {
         return Ok(());
@@ -106,7 +106,7 @@ fn refuse_count_mismatch(path: &Path, runs: Counts, found: [u64; 2]) -> Result<(
 struct Dictionary(BTreeMap<String, (Measure, String)>);
 
 impl Dictionary {
-    fn of(folder: &Path) -> Result<Dictionary, Error> {
+    fn read_from_folder(folder: &Path) -> Result<Dictionary, Error> {
         let path = folder.join(COLUMNS);
         let mut entries = BTreeMap::new();
         if !path.is_file() {
@@ -127,7 +127,7 @@ impl Dictionary {
     }
 
     /// What the axis of this name is; `None` if it is said to be none.
-    fn role(&self, name: &str) -> Option<Role> {
+    fn axis_role(&self, name: &str) -> Option<Role> {
         let (_, word) = self.0.get(name)?;
         [Role::Lever, Role::World].into_iter().find(|role| role.word() == word)
     }
@@ -137,7 +137,7 @@ impl Dictionary {
         self.0.get(name).is_some_and(|(_, role)| role == "metric")
     }
 
-    fn measure(&self, id: &str) -> Measure {
+    fn metric_definition(&self, id: &str) -> Measure {
         self.0.get(id).map_or_else(|| Measure::of(id), |(measure, _)| measure.clone())
     }
 }
@@ -165,12 +165,12 @@ fn read_points(path: &Path, varies_seed: bool) -> Result<(Vec<String>, Vec<Point
 
 /// What a first look at the rows finds.
 struct RowScan {
-    rows: Vec<(u32, u64)>,
+    keys: Vec<(u32, u64)>,
     points: Vec<Point>,
-    failed: u64,
+    n_failed_runs: u64,
     /// Columns of numbers: with no more different words than numbers. Where a word has slipped in, whoever reads the column says in
     /// which line.
-    numeric: Vec<String>,
+    numeric_cols: Vec<String>,
 }
 
 /// Reads point, replicate and status of each row. Without a table of points, points are those of the rows.
@@ -183,7 +183,7 @@ fn scan_rows(runs: &CsvTable, paths: &[String], points: Option<&[Point]>, dictio
     let axes: Vec<Option<usize>> = paths.iter().map(|path| runs.place(path)).collect();
     let mut known: BTreeMap<String, u32> =
         points.into_iter().flatten().zip(0..).map(|(point, at)| (point.id.clone(), at)).collect();
-    let mut found = RowScan { rows: Vec::new(), points: Vec::new(), failed: 0, numeric: Vec::new() };
+    let mut found = RowScan { keys: Vec::new(), points: Vec::new(), n_failed_runs: 0, numeric_cols: Vec::new() };
     // How many numbers, and which words, by column.
     let mut looks = vec![(0, BTreeSet::new()); runs.header.len()];
     let mut seen: Vec<u64> = vec![0; known.len()];
@@ -199,7 +199,7 @@ fn scan_rows(runs: &CsvTable, paths: &[String], points: Option<&[Point]>, dictio
             }
         }
         if status.is_some_and(|place| &row[place] != "ok") {
-            found.failed += 1;
+            found.n_failed_runs += 1;
             return Ok(());
         }
         let id = point.map_or("", |place| &row[place]);
@@ -221,23 +221,23 @@ fn scan_rows(runs: &CsvTable, paths: &[String], points: Option<&[Point]>, dictio
             }
         };
         if let Some(point) = points.and_then(|points| points.get(at as usize)) {
-            refuse_contradiction(path, (row, line), (paths, &axes), point)?;
+            ensure_row_matches_point(path, (row, line), (paths, &axes), point)?;
         }
         let number = match replicate {
             Some(place) => row[place].parse::<u64>().map_err(|_| read::number_error(path, "replicate", line, &row[place]))?,
             None => seen[at as usize],
         };
         seen[at as usize] += 1;
-        found.rows.push((at, number));
+        found.keys.push((at, number));
         Ok(())
     })?;
     let numeric = runs.header.iter().zip(looks).filter(|(_, (numbers, words))| *numbers >= words.len());
-    found.numeric = numeric.map(|(name, _)| name.clone()).collect();
+    found.numeric_cols = numeric.map(|(name, _)| name.clone()).collect();
     Ok(found)
 }
 
 /// Refuses a row that names other values than `points.csv` does for its point: one of them would be taken for what was run.
-fn refuse_contradiction(
+fn ensure_row_matches_point(
     path: &Path,
     (row, line): (&csv::StringRecord, usize),
     (names, places): (&[String], &[Option<usize>]),
@@ -271,7 +271,7 @@ fn build_axes(
     }
     let axis = |place: usize| {
         let cells: Vec<&str> = points.iter().map(|point| point.cells[place].as_str()).collect();
-        let role = if named(place) { Role::World } else { dictionary.role(&paths[place]).unwrap_or(Role::Lever) };
+        let role = if named(place) { Role::World } else { dictionary.axis_role(&paths[place]).unwrap_or(Role::Lever) };
         Axis::of(&paths[place], [&shorts[place], &called[place]].map(String::clone), role, &cells)
     };
     Ok((0..paths.len()).map(axis).collect())

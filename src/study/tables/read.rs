@@ -8,7 +8,7 @@ use folkmoot_model::scenario::nearest_or_all;
 use std::path::{Path, PathBuf};
 
 /// Values held in memory at once: 128 MB.
-const VALUES_AT_ONCE: usize = 16 << 20;
+const MAX_VALUES_IN_MEMORY: usize = 16 << 20;
 
 /// A table on disk.
 pub struct CsvTable {
@@ -113,10 +113,10 @@ impl Tables {
     /// # Errors
     /// That cell, and when the table cannot be read.
     pub fn refuse_words(&self, column: &str) -> Result<(), Error> {
-        let table = CsvTable::open(&self.path)?;
+        let table = CsvTable::open(&self.runs_path)?;
         let Some(place) = table.place(column) else { return Ok(()) };
         table.for_each_row(|line, row| {
-            number(&row[place]).map(drop).map_err(|()| number_error(&self.path, column, line, &row[place]))
+            number(&row[place]).map(drop).map_err(|()| number_error(&self.runs_path, column, line, &row[place]))
         })
     }
 
@@ -125,20 +125,20 @@ impl Tables {
     /// # Errors
     /// When the table cannot be read, or a cell is no number.
     pub fn values(&self, metrics: &[usize]) -> Result<Vec<Vec<Option<f64>>>, Error> {
-        Ok(self.columns(metrics)?.iter().map(|column| nan_to_none(column)).collect())
+        Ok(self.read_columns_with_nan(metrics)?.iter().map(|column| nan_to_none(column)).collect())
     }
 
     /// The same with `NaN` where there is no value, which takes half the room.
-    fn columns(&self, metrics: &[usize]) -> Result<Vec<Vec<f64>>, Error> {
-        let table = CsvTable::open(&self.path)?;
-        let mut values = vec![Vec::with_capacity(self.rows.len()); metrics.len()];
+    fn read_columns_with_nan(&self, metrics: &[usize]) -> Result<Vec<Vec<f64>>, Error> {
+        let table = CsvTable::open(&self.runs_path)?;
+        let mut values = vec![Vec::with_capacity(self.keys.len()); metrics.len()];
         table.for_each_row(|line, row| {
-            if self.status.is_some_and(|place| &row[place] != "ok") {
+            if self.status_col.is_some_and(|place| &row[place] != "ok") {
                 return Ok(());
             }
             for (values, &metric) in values.iter_mut().zip(metrics) {
-                let cell = &row[self.places[metric]];
-                let value = number(cell).map_err(|()| number_error(&self.path, &self.metrics[metric].id, line, cell))?;
+                let cell = &row[self.metric_cols[metric]];
+                let value = number(cell).map_err(|()| number_error(&self.runs_path, &self.metrics[metric].id, line, cell))?;
                 values.push(value.unwrap_or(f64::NAN));
             }
             Ok(())
@@ -151,10 +151,10 @@ impl Tables {
     /// # Errors
     /// As [`Tables::values`].
     pub fn each_metric(&self, mut take: impl FnMut(usize, &[Option<f64>])) -> Result<(), Error> {
-        let at_once = (VALUES_AT_ONCE / self.rows.len().max(1)).max(1);
+        let at_once = (MAX_VALUES_IN_MEMORY / self.keys.len().max(1)).max(1);
         let all: Vec<usize> = (0..self.metrics.len()).collect();
         for group in all.chunks(at_once) {
-            let columns = self.columns(group)?;
+            let columns = self.read_columns_with_nan(group)?;
             group.iter().zip(&columns).for_each(|(metric, column)| take(*metric, &nan_to_none(column)));
         }
         Ok(())

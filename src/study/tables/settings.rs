@@ -75,16 +75,16 @@ pub struct Settings {
     /// Levers that differ with those that are asked for, so that nobody can tell which of them does what.
     pub along: Vec<usize>,
     /// By setting: its points, by block.
-    places: Vec<Vec<PointPosition>>,
+    points: Vec<Vec<PointPosition>>,
 }
 
 /// Where a point is.
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct PointPosition {
-    block: usize,
-    world: usize,
+    block_index: usize,
+    world_index: usize,
     /// The setting of the other levers.
-    beside: usize,
+    other_levers: usize,
     point: usize,
 }
 
@@ -96,10 +96,11 @@ impl Settings {
     pub fn of(tables: &Tables, by: &[usize]) -> Result<Settings, Error> {
         let roles: Vec<Option<Role>> = (0..tables.axes.len()).map(|axis| independent_role(tables, by, axis)).collect();
         let placed = tables.points.iter().map(|point| (point.cells.as_slice(), point.seed.clone()));
-        let listed = tables.about.lists_worlds && tables.rows.iter().any(|(_, replicate)| *replicate > 0);
+        let listed = tables.about.lists_worlds && tables.keys.iter().any(|(_, replicate)| *replicate > 0);
         let mut found = Settings::sorted((&roles, by), placed, listed);
         found.along = if found.over == Over::Draws { found.confounded_levers(tables, &roles) } else { Vec::new() };
-        let twice = found.places.iter().flat_map(|places| places.windows(2)).find(|pair| pair[0].block == pair[1].block);
+        let twice =
+            found.points.iter().flat_map(|places| places.windows(2)).find(|pair| pair[0].block_index == pair[1].block_index);
         match twice {
             Some(pair) => Err(duplicate_points_error(&tables.points[pair[0].point].id, &tables.points[pair[1].point].id)),
             None => Ok(found),
@@ -114,39 +115,44 @@ impl Settings {
         points: impl Iterator<Item = (&'p [String], Option<String>)>,
         listed: bool,
     ) -> Settings {
-        let (mut settings, mut blocks) = (Numbering::default(), Numbering::default());
-        let (mut worlds, mut besides) = (Numbering::default(), Numbering::default());
+        let (mut settings, mut blocks) = (IndexInterner::default(), IndexInterner::default());
+        let (mut worlds, mut besides) = (IndexInterner::default(), IndexInterner::default());
         let (mut cells, mut first, mut places): (Vec<Vec<String>>, Vec<usize>, Vec<Vec<PointPosition>>) = Default::default();
         for (point, (values, seed)) in points.enumerate() {
             let of = |wanted: &dyn Fn(usize) -> bool| -> Vec<&'p str> {
                 (0..roles.len()).filter(|&axis| wanted(axis)).map(|axis| values[axis].as_str()).collect()
             };
             let others = |role: Role| of(&|axis| !by.contains(&axis) && roles[axis] == Some(role));
-            let world = worlds
-                .number(seed.map_or_else(|| others(Role::World).into_iter().map(str::to_owned).collect(), |seed| vec![seed]));
-            let block = blocks.number((of(&|axis| !by.contains(&axis) && roles[axis].is_some()), world));
+            let world_index = worlds
+                .intern(seed.map_or_else(|| others(Role::World).into_iter().map(str::to_owned).collect(), |seed| vec![seed]));
+            let block_index = blocks.intern((of(&|axis| !by.contains(&axis) && roles[axis].is_some()), world_index));
             let inside: Vec<&str> = by.iter().map(|&axis| values[axis].as_str()).collect();
-            let setting = settings.number(inside.clone());
+            let setting = settings.intern(inside.clone());
             if setting == cells.len() {
                 cells.push(inside.into_iter().map(str::to_owned).collect());
                 first.push(point);
                 places.push(Vec::new());
             }
-            places[setting].push(PointPosition { block, world, beside: besides.number(others(Role::Lever)), point });
+            places[setting].push(PointPosition {
+                block_index,
+                world_index,
+                other_levers: besides.intern(others(Role::Lever)),
+                point,
+            });
         }
-        places.iter_mut().for_each(|places| places.sort_by_key(|place| place.block));
+        places.iter_mut().for_each(|places| places.sort_by_key(|place| place.block_index));
         let differing = |of: fn(&PointPosition) -> usize| {
             let counts = || places.iter().map(|places| distinct_indices(places, of).len());
             [counts().min().unwrap_or(0), counts().max().unwrap_or(0)]
         };
-        let (n_worlds, n_beside) = (worlds.0.len(), differing(|place| place.beside));
-        let over = match differing(|place| place.world)[1] {
-            _ if besides.0.len() > 1 && !are_crossed(&places) => Over::Draws,
+        let (n_worlds, n_beside) = (worlds.0.len(), differing(|place| place.other_levers));
+        let over = match differing(|place| place.world_index)[1] {
+            _ if besides.0.len() > 1 && !are_settings_crossed(&places) => Over::Draws,
             0 | 1 => Over::Runs,
             _ if listed => Over::Listed,
             _ => Over::Worlds,
         };
-        Settings { by: by.to_vec(), n_worlds, over, n_beside, cells, first, along: Vec::new(), places }
+        Settings { by: by.to_vec(), n_worlds, over, n_beside, cells, first, along: Vec::new(), points: places }
     }
 
     /// Other levers whose values differ between settings: by more than chance where they were drawn, at all where somebody chose them.
@@ -156,7 +162,7 @@ impl Settings {
             (0..roles.len()).filter(|axis| !self.by.contains(axis) && roles[*axis] == Some(Role::Lever)).collect();
         let is_linked = |axis: &usize| {
             let cell = |place: &PointPosition| tables.points[place.point].cells[*axis].as_str();
-            let words: BTreeSet<&str> = self.places.iter().flatten().map(cell).collect();
+            let words: BTreeSet<&str> = self.points.iter().flatten().map(cell).collect();
             let numbers = words.iter().all(|word| quantity(word).is_some());
             // One of two words, or a number; of more words each against the rest.
             let columns: Vec<&str> = if numbers { vec![""] } else { words.iter().skip(1).copied().collect() };
@@ -167,10 +173,10 @@ impl Settings {
             columns.iter().any(|column| {
                 let draws = |places: &Vec<PointPosition>| -> Vec<f64> {
                     let by_draw: BTreeMap<usize, f64> =
-                        places.iter().map(|place| (place.beside, number(place, column))).collect();
+                        places.iter().map(|place| (place.other_levers, number(place, column))).collect();
                     by_draw.into_values().collect()
                 };
-                let groups: Vec<Vec<f64>> = self.places.iter().map(draws).collect();
+                let groups: Vec<Vec<f64>> = self.points.iter().map(draws).collect();
                 let chosen = tables.about.lists_levers;
                 words.len() > 1
                     && (chosen
@@ -226,18 +232,18 @@ const CONFOUNDING_ALPHA: f64 = 0.001;
 const REPLICATE_BITS: u32 = 40;
 
 /// What is wanted of units, world by world.
-fn strata<T>(units: &[(u64, T)], of: impl Fn(&T) -> f64) -> Vec<Vec<f64>> {
+fn by_world<T>(units: &[(u64, T)], of: impl Fn(&T) -> f64) -> Vec<Vec<f64>> {
     let worlds = units.chunk_by(|a, b| a.0 >> REPLICATE_BITS == b.0 >> REPLICATE_BITS);
     worlds.map(|units| units.iter().map(|(_, unit)| of(unit)).collect()).collect()
 }
 
 /// What counts as one, for each replicate of a point.
-fn unit(over: Over, place: PointPosition) -> impl Fn(u64) -> u64 {
+fn sampling_unit_of(over: Over, place: PointPosition) -> impl Fn(u64) -> u64 {
     move |replicate| match over {
-        Over::Worlds => place.world as u64,
-        Over::Draws => place.beside as u64,
+        Over::Worlds => place.world_index as u64,
+        Over::Draws => place.other_levers as u64,
         Over::Runs => replicate,
-        Over::Listed => (place.world as u64) << REPLICATE_BITS | replicate,
+        Over::Listed => (place.world_index as u64) << REPLICATE_BITS | replicate,
     }
 }
 
@@ -252,16 +258,16 @@ fn independent_role(tables: &Tables, by: &[usize], axis: usize) -> Option<Role> 
 }
 
 /// Whether half of the points, or more, differ from one of another setting in nothing else.
-fn are_crossed(places: &[Vec<PointPosition>]) -> bool {
+fn are_settings_crossed(places: &[Vec<PointPosition>]) -> bool {
     let mut met: BTreeMap<usize, usize> = BTreeMap::new();
-    places.iter().flatten().for_each(|place| *met.entry(place.block).or_insert(0) += 1);
+    places.iter().flatten().for_each(|place| *met.entry(place.block_index).or_insert(0) += 1);
     let shared: usize = met.values().filter(|settings| **settings > 1).sum();
     2 * shared >= places.iter().map(Vec::len).sum()
 }
 
 /// The points of two settings that differ in nothing else.
 fn matched_points(one: &[PointPosition], other: &[PointPosition]) -> Vec<(PointPosition, PointPosition)> {
-    let at = |place: &PointPosition| other.binary_search_by_key(&place.block, |other| other.block).ok();
+    let at = |place: &PointPosition| other.binary_search_by_key(&place.block_index, |other| other.block_index).ok();
     one.iter().filter_map(|place| Some((*place, other[at(place)?]))).collect()
 }
 
@@ -281,10 +287,10 @@ fn means_by_unit<const N: usize>(mut values: Vec<(u64, [f64; N])>) -> Vec<(u64, 
 
 /// Numbers given to what is met, in the order in which it is met.
 #[derive(Default)]
-pub(super) struct Numbering<K>(BTreeMap<K, usize>);
+pub(super) struct IndexInterner<K>(BTreeMap<K, usize>);
 
-impl<K: Ord> Numbering<K> {
-    pub(super) fn number(&mut self, met: K) -> usize {
+impl<K: Ord> IndexInterner<K> {
+    pub(super) fn intern(&mut self, met: K) -> usize {
         let next = self.0.len();
         *self.0.entry(met).or_insert(next)
     }

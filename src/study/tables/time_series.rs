@@ -21,7 +21,7 @@ impl Tables {
     /// # Errors
     /// When the table cannot be read, or a cell is no number.
     pub fn over_time(&self, settings: &Settings, metrics: &[usize]) -> Result<Option<Vec<Vec<Vec<Date>>>>, Error> {
-        let path = self.path.with_file_name(SERIES);
+        let path = self.runs_path.with_file_name(SERIES);
         if !path.is_file() {
             return Ok(None);
         }

@@ -17,14 +17,14 @@ pub type Course = Vec<(f64, Summary)>;
 /// The course of a metric along an axis; points count alike. `values` has one per row.
 pub fn course(tables: &Tables, axis: &Axis, values: &[Option<f64>], kind: Kind) -> Course {
     let of_point = |rows: &Vec<(u64, usize)>| mean(&rows.iter().filter_map(|(_, row)| values[*row]).collect::<Vec<f64>>());
-    let means: Vec<Option<f64>> = tables.of_point.iter().map(of_point).collect();
+    let means: Vec<Option<f64>> = tables.point_rows.iter().map(of_point).collect();
     let place = |point: usize| match &axis.levels {
         Levels::Numbers(_, numbers) => numbers[point],
         Levels::Words(_, of) => of[point] as f64,
     };
     let mut dots: Vec<(f64, f64)> = means.iter().enumerate().filter_map(|(point, mean)| Some((place(point), (*mean)?))).collect();
     dots.sort_by(|a, b| a.0.total_cmp(&b.0));
-    let groups = if axis.cells.len() <= MAX_DISTINCT || !axis.is_numeric() { value_bins(&dots) } else { quantile_bins(&dots) };
+    let groups = if axis.cells.len() <= MAX_DISTINCT || !axis.is_numeric() { by_x(&dots) } else { quantile_bins(&dots) };
     let factor = scale(axis).0;
     let together = |group: &[(f64, f64)]| {
         let at = mean(&group.iter().map(|(place, _)| *place).collect::<Vec<f64>>())?;
@@ -42,7 +42,7 @@ pub fn scale(axis: &Axis) -> (f64, &'static str) {
     }
 }
 
-fn value_bins(dots: &[(f64, f64)]) -> Vec<&[(f64, f64)]> {
+fn by_x(dots: &[(f64, f64)]) -> Vec<&[(f64, f64)]> {
     dots.chunk_by(|a, b| (a.0 - b.0).abs() < 1e-12).collect()
 }
 
@@ -63,7 +63,7 @@ mod tests {
         let sizes = |groups: Vec<&[(f64, f64)]>| groups.iter().map(|group| group.len()).collect::<Vec<usize>>();
         assert_eq!(sizes(quantile_bins(&dots)), [8, 8, 9, 8, 8, 9, 8, 8, 9, 8, 8, 9].map(|n: usize| n).to_vec());
         assert_eq!(sizes(quantile_bins(&dots[..5])), [5]);
-        assert_eq!(sizes(value_bins(&[(1.0, 0.0), (1.0, 3.0), (2.0, 0.0)])), [2, 1]);
+        assert_eq!(sizes(by_x(&[(1.0, 0.0), (1.0, 3.0), (2.0, 0.0)])), [2, 1]);
         assert_eq!(sizes(quantile_bins(&[])), [0]);
     }
 }

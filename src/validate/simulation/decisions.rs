@@ -1,7 +1,10 @@
 //! Validation runs of decisions: how often they pass, and after how long.
 
-use super::writer::{ALL, BEYOND, DAYS, Member, Stream, attention, body, body_of_unlike, merit, stage, theta};
-use super::{Frequency, Observations, Plan, mean_of, watch, whole_days};
+use super::writer::{
+    EXTREME_MERIT, Member, ProposalStream, SUBMISSION_DAYS, UNLIMITED_ATTENTION, attention_for_turnout, merit_for_yes_chance,
+    mixed_body_toml, objection_threshold, stage_toml, uniform_body_toml,
+};
+use super::{DecisionStats, Observations, Plan, mean_of, run_and_count, whole_days};
 use crate::VectorError;
 use crate::input::Input;
 use folkmoot_base::math;
@@ -15,27 +18,36 @@ pub fn optimistic(given: &Input, answer: &Value, plan: Plan) -> Observations {
     if ppm == 0 || ppm > 1_000_000 || weights.iter().sum::<u64>() == 0 {
         return Ok(None);
     }
-    let member = |(&tokens, &objects): (&u64, &f64)| Member { tokens, attention: ALL, theta: theta(objects, 0.0) };
+    let member = |(&tokens, &objects): (&u64, &f64)| Member {
+        tokens,
+        attention: UNLIMITED_ATTENTION,
+        theta: objection_threshold(objects, 0.0),
+    };
     let members: Vec<Member> = weights.iter().zip(&chances).map(member).collect();
     let percent = format!("{}.{:04}%", ppm / 10_000, ppm % 10_000);
-    let route = stage(&format!(
+    let route = stage_toml(&format!(
         r#"optimistic = {{ body = "board", window = "{window} days", weight = "tokens", objections = {{ weight = "{percent}" }}, bites = "at_end", judged_by = "nobody" }}"#
     ));
-    let seen = watch(given, &Stream::daily(plan, DAYS + window, 0.0).with(&(body("board", &members) + &route)), window, plan)?;
-    Ok(Some(vec![seen.rate(answer, "p_pass", seen.passed), mean_of(answer, "latency_if_passed", &seen.latency)]))
+    let seen = run_and_count(
+        given,
+        &ProposalStream::daily(plan, SUBMISSION_DAYS + window, 0.0).with(&(uniform_body_toml("board", &members) + &route)),
+        window,
+        plan,
+    )?;
+    Ok(Some(vec![seen.rate(answer, "p_pass", seen.n_passed), mean_of(answer, "latency_if_passed", &seen.latencies)]))
 }
 
 /// A vote of a week with a quorum as the scenario writes it, where everybody says yes with a probability of its own.
-fn simulate_vote(given: &Input, says_yes: &[f64], quorum: &str, plan: Plan) -> Result<Frequency, VectorError> {
+fn simulate_vote(given: &Input, says_yes: &[f64], quorum: &str, plan: Plan) -> Result<DecisionStats, VectorError> {
     let (weights, turnout) = (given.get("weights")?.wholes()?, given.get("turnout")?.each(Input::probability)?);
-    let member = |(&tokens, &votes): (&u64, &f64)| Member { tokens, attention: attention(votes), theta: 0.0 };
+    let member = |(&tokens, &votes): (&u64, &f64)| Member { tokens, attention: attention_for_turnout(votes), theta: 0.0 };
     let members: Vec<Member> = weights.iter().zip(&turnout).map(member).collect();
-    let inclined: Vec<f64> = says_yes.iter().map(|chance| merit(*chance)).collect();
-    let voters = body_of_unlike("voters", &members, &inclined);
-    let route = stage(&format!(
+    let inclined: Vec<f64> = says_yes.iter().map(|chance| merit_for_yes_chance(*chance)).collect();
+    let voters = mixed_body_toml("voters", &members, &inclined);
+    let route = stage_toml(&format!(
         r#"vote = {{ body = "voters", period = "7 days", weight = "tokens", quorum = {quorum}, majority = "half" }}"#
     ));
-    watch(given, &Stream::daily(plan, DAYS + 7, 0.0).with(&(voters + &route)), 7, plan)
+    run_and_count(given, &ProposalStream::daily(plan, SUBMISSION_DAYS + 7, 0.0).with(&(voters + &route)), 7, plan)
 }
 
 /// An active vote under its three quorums.
@@ -55,7 +67,7 @@ pub fn active(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let mut observed = Vec::new();
     for (key, quorum) in quorums {
         let seen = simulate_vote(given, &yes, &quorum, plan)?;
-        observed.push(seen.rate(answer, key, seen.passed));
+        observed.push(seen.rate(answer, key, seen.n_passed));
     }
     Ok(Some(observed))
 }
@@ -69,7 +81,7 @@ pub fn quorum(given: &Input, answer: &Value, plan: Plan) -> Observations {
     }
     let everybody = vec![1.0; given.get("weights")?.wholes()?.len()];
     let seen = simulate_vote(given, &everybody, &format!("{{ participation_weight = {needed} }}"), plan)?;
-    Ok(Some(vec![seen.rate(answer, "p_quorum", seen.passed)]))
+    Ok(Some(vec![seen.rate(answer, "p_quorum", seen.n_passed)]))
 }
 
 /// A jury of equals, all of whom vote.
@@ -78,10 +90,16 @@ pub fn jury(given: &Input, answer: &Value, plan: Plan) -> Observations {
     if n == 0 || n > 200 {
         return Ok(None);
     }
-    let members: Vec<Member> = (0..n).map(|_| Member { tokens: 1, attention: ALL, theta: 0.0 }).collect();
-    let route = stage(r#"vote = { body = "jury", period = "2 days", quorum = "none", majority = "half" }"#);
-    let seen = watch(given, &Stream::daily(plan, DAYS + 2, merit(right)).with(&(body("jury", &members) + &route)), 2, plan)?;
-    Ok(Some(vec![seen.rate(answer, "p_majority_correct", seen.passed)]))
+    let members: Vec<Member> = (0..n).map(|_| Member { tokens: 1, attention: UNLIMITED_ATTENTION, theta: 0.0 }).collect();
+    let route = stage_toml(r#"vote = { body = "jury", period = "2 days", quorum = "none", majority = "half" }"#);
+    let seen = run_and_count(
+        given,
+        &ProposalStream::daily(plan, SUBMISSION_DAYS + 2, merit_for_yes_chance(right))
+            .with(&(uniform_body_toml("jury", &members) + &route)),
+        2,
+        plan,
+    )?;
+    Ok(Some(vec![seen.rate(answer, "p_majority_correct", seen.n_passed)]))
 }
 
 /// A review that may stop a proposal, after which another body decides, or it comes back.
@@ -90,7 +108,7 @@ pub fn escalated(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let passes = given.optional("p_second_pass", Input::probability)?;
     let Some(lengths) = whole_days(window).zip(whole_days(second)) else { return Ok(None) };
     match (given.get("mode")?.text()?, passes) {
-        ("convert", Some(passes)) => simulate_conversion(given, answer, plan, lengths, passes),
+        ("convert", Some(passes)) => simulate_escalation(given, answer, plan, lengths, passes),
         ("resubmit", _) => simulate_resubmission(given, answer, plan, lengths),
         _ => Ok(None),
     }
@@ -112,21 +130,21 @@ optimistic = {{ body = "review", window = "{window} days", objections = {{ seats
 on_block = {{ revise = {{ at_most = 200, takes = "{second} days" }} }}
 "#
     );
-    let reviewer = body("review", &[Member { tokens: 1, attention: ALL, theta: -BEYOND }]);
+    let reviewer = uniform_body_toml("review", &[Member { tokens: 1, attention: UNLIMITED_ATTENTION, theta: -EXTREME_MERIT }]);
     let meets = format!("meets = {{ every = \"{window} days\", attendance = {veto} }}\n");
-    let stream = Stream::daily(plan, DAYS + 2 * longest, 0.0);
-    let seen = watch(given, &stream.with(&(reviewer + &meets + &route)), longest, plan)?;
+    let stream = ProposalStream::daily(plan, SUBMISSION_DAYS + 2 * longest, 0.0);
+    let seen = run_and_count(given, &stream.with(&(reviewer + &meets + &route)), longest, plan)?;
     Ok(Some(vec![
-        seen.rate(answer, "p_pass", seen.passed),
+        seen.rate(answer, "p_pass", seen.n_passed),
         mean_of(answer, "mean_attempts", &seen.mean_attempts),
         mean_of(answer, "mean_latency", &seen.mean_latency),
     ]))
 }
 
 /// A review by one who may stop a proposal, after which another decides.
-fn simulate_conversion(given: &Input, answer: &Value, plan: Plan, (window, second): (u32, u32), passes: f64) -> Observations {
-    let h = merit(passes);
-    let alone = |theta| [Member { tokens: 1, attention: ALL, theta }];
+fn simulate_escalation(given: &Input, answer: &Value, plan: Plan, (window, second): (u32, u32), passes: f64) -> Observations {
+    let h = merit_for_yes_chance(passes);
+    let alone = |theta| [Member { tokens: 1, attention: UNLIMITED_ATTENTION, theta }];
     let route = format!(
         r#"
 [[decisions.operational.route]]
@@ -139,13 +157,15 @@ only = "escalated"
 vote = {{ body = "court", period = "{second} days", quorum = "none", majority = "half" }}
 "#
     );
-    let bodies = body("review", &alone(theta(given.get("p_veto")?.probability()?, h))) + &body("court", &alone(0.0));
+    let bodies = uniform_body_toml("review", &alone(objection_threshold(given.get("p_veto")?.probability()?, h)))
+        + &uniform_body_toml("court", &alone(0.0));
     let longest = window + second + 1;
-    let seen = watch(given, &Stream::daily(plan, DAYS + longest, h).with(&(bodies + &route)), longest, plan)?;
+    let seen =
+        run_and_count(given, &ProposalStream::daily(plan, SUBMISSION_DAYS + longest, h).with(&(bodies + &route)), longest, plan)?;
     Ok(Some(vec![
-        seen.rate(answer, "p_pass", seen.passed),
-        seen.rate(answer, "p_escalated", seen.escalated),
-        mean_of(answer, "mean_latency", &seen.latency),
+        seen.rate(answer, "p_pass", seen.n_passed),
+        seen.rate(answer, "p_escalated", seen.n_escalated),
+        mean_of(answer, "mean_latency", &seen.latencies),
     ]))
 }
 
@@ -160,13 +180,18 @@ pub fn bounded_attention(given: &Input, answer: &Value, plan: Plan) -> Observati
         return Ok(None);
     }
     let reads = f64::from(capacity.min(open)) / f64::from(open);
-    let member = || Member { tokens: 1, attention: attention(reads), theta: theta(detects, 0.0) };
+    let member = || Member { tokens: 1, attention: attention_for_turnout(reads), theta: objection_threshold(detects, 0.0) };
     let members: Vec<Member> = (0..reviewers).map(|_| member()).collect();
-    let route = stage(&format!(
+    let route = stage_toml(&format!(
         r#"optimistic = {{ body = "reviewers", window = "7 days", objections = {{ seats = {needed} }}, bites = "at_end", judged_by = "nobody" }}"#
     ));
-    let seen = watch(given, &Stream::daily(plan, DAYS + 7, 0.0).with(&(body("reviewers", &members) + &route)), 7, plan)?;
-    Ok(Some(vec![seen.rate(answer, "p_unread", seen.unread), seen.rate(answer, "p_bad_passes", seen.passed)]))
+    let seen = run_and_count(
+        given,
+        &ProposalStream::daily(plan, SUBMISSION_DAYS + 7, 0.0).with(&(uniform_body_toml("reviewers", &members) + &route)),
+        7,
+        plan,
+    )?;
+    Ok(Some(vec![seen.rate(answer, "p_unread", seen.n_unread), seen.rate(answer, "p_bad_passes", seen.n_passed)]))
 }
 
 /// Panels drawn from a population of which some say yes to everything and the others no: how often more than half, or anybody,
@@ -177,7 +202,7 @@ pub fn sortition_panel(given: &Input, answer: &Value, plan: Plan) -> Observation
     if panel == 0 || population > 500 || captured > population || panel > population {
         return Ok(None);
     }
-    let sides = [("captured", captured, BEYOND), ("honest", population - captured, -BEYOND)];
+    let sides = [("captured", captured, EXTREME_MERIT), ("honest", population - captured, -EXTREME_MERIT)];
     let people = sides.iter().filter(|(_, count, _)| *count > 0).map(|(name, count, taste)| {
         format!(
             r#"
@@ -185,7 +210,7 @@ pub fn sortition_panel(given: &Input, answer: &Value, plan: Plan) -> Observation
 archetype = "domain_expert"
 count = {count}
 seats = ["panel"]
-attention = {ALL}
+attention = {UNLIMITED_ATTENTION}
 context = 1
 rho = 0
 stake = 0
@@ -202,8 +227,13 @@ benefits_from = "everything"
     ];
     let mut observed = Vec::new();
     for (key, rule) in rules {
-        let seen = watch(given, &Stream::daily(plan, DAYS + 2, 0.0).with(&(bodies.clone() + &stage(rule))), 2, plan)?;
-        observed.push(seen.rate(answer, key, seen.passed));
+        let seen = run_and_count(
+            given,
+            &ProposalStream::daily(plan, SUBMISSION_DAYS + 2, 0.0).with(&(bodies.clone() + &stage_toml(rule))),
+            2,
+            plan,
+        )?;
+        observed.push(seen.rate(answer, key, seen.n_passed));
     }
     Ok(Some(observed))
 }

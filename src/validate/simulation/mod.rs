@@ -73,39 +73,39 @@ pub type Run = fn(&Input, &Value, Plan) -> Observations;
 
 /// Events of many replicates, added up. Decisions of one run share no draw in these scenarios.
 #[derive(Default)]
-struct Frequency {
-    n: u64,
-    passed: u64,
-    escalated: u64,
+struct DecisionStats {
+    n_proposals: u64,
+    n_passed: u64,
+    n_escalated: u64,
     /// Read by nobody.
-    unread: u64,
-    latency: Vec<f64>,
+    n_unread: u64,
+    latencies: Vec<f64>,
     /// Mean number of times that a proposal was brought forward, by run, of the same.
     mean_attempts: Vec<f64>,
     /// Mean latency by run, of what was submitted once the first can have been decided.
     mean_latency: Vec<f64>,
     /// Mean of what is open at the end of a tick, by run, once the first can have been decided.
-    open: Vec<f64>,
+    mean_open_proposals: Vec<f64>,
     /// Share of ticks with nothing open, by run.
-    empty: Vec<f64>,
+    idle_tick_shares: Vec<f64>,
 }
 
-impl Frequency {
+impl DecisionStats {
     fn rate(&self, answer: &Value, key: &'static str, count: u64) -> Observation {
-        let (n, expected) = (self.n as f64, closed(answer, key));
+        let (n, expected) = (self.n_proposals as f64, expected_value(answer, key));
         let error = math::sqrt(expected * (1.0 - expected) / n);
-        Observation { key, expected, mean: count as f64 / n, error, slack: 0.0, n: self.n }
+        Observation { key, expected, mean: count as f64 / n, error, slack: 0.0, n: self.n_proposals }
     }
 }
 
 /// The mean of independent observations.
 fn mean_of(answer: &Value, key: &'static str, seen: &[f64]) -> Observation {
-    let expected = closed(answer, key);
+    let expected = expected_value(answer, key);
     let error = stats::sd(seen).unwrap_or(f64::NAN) / math::sqrt(seen.len() as f64);
     Observation { key, expected, mean: stats::mean(seen).unwrap_or(f64::NAN), error, slack: 0.0, n: seen.len() as u64 }
 }
 
-fn closed(answer: &Value, key: &str) -> f64 {
+fn expected_value(answer: &Value, key: &str) -> f64 {
     answer.get(key).and_then(Value::as_f64).unwrap_or(f64::NAN)
 }
 
@@ -115,10 +115,10 @@ fn whole_days(length: f64) -> Option<u32> {
 }
 
 /// Runs a scenario; counts what was submitted early enough to be decided within `longest` ticks.
-fn watch(given: &Input, text: &str, longest: u32, plan: Plan) -> Result<Frequency, VectorError> {
+fn run_and_count(given: &Input, text: &str, longest: u32, plan: Plan) -> Result<DecisionStats, VectorError> {
     let unfit = |problems: Problems| given.refused("inputs that form a valid scenario", &problems.render(false));
     let scenario = Scenario::parse("validate", text).map_err(unfit)?;
-    let mut seen = Frequency::default();
+    let mut seen = DecisionStats::default();
     let mut sim = Simulation::new(&scenario, 0);
     for replicate in 0..plan.replicates {
         sim.reset(replicate);
@@ -148,12 +148,12 @@ fn watch(given: &Input, text: &str, longest: u32, plan: Plan) -> Result<Frequenc
                         if submitted.0 + longest >= scenario.horizon.0 {
                             continue;
                         }
-                        seen.n += 1;
-                        seen.passed += u64::from(outcome == Outcome::Executed);
-                        seen.escalated += u64::from(was_escalated[p.idx()]);
-                        seen.unread += u64::from(!was_read[p.idx()]);
+                        seen.n_proposals += 1;
+                        seen.n_passed += u64::from(outcome == Outcome::Executed);
+                        seen.n_escalated += u64::from(was_escalated[p.idx()]);
+                        seen.n_unread += u64::from(!was_read[p.idx()]);
                         let latency = f64::from(table.decided()[p.idx()].since(submitted).0);
-                        seen.latency.push(latency);
+                        seen.latencies.push(latency);
                         if submitted.0 > longest {
                             waited += latency;
                             tried += attempts[p.idx()];
@@ -168,8 +168,8 @@ fn watch(given: &Input, text: &str, longest: u32, plan: Plan) -> Result<Frequenc
             seen.mean_latency.push(waited / f64::from(decided));
             seen.mean_attempts.push(f64::from(tried) / f64::from(decided));
         }
-        seen.open.push(open as f64 / f64::from(ticks));
-        seen.empty.push(f64::from(empty) / f64::from(ticks));
+        seen.mean_open_proposals.push(open as f64 / f64::from(ticks));
+        seen.idle_tick_shares.push(f64::from(empty) / f64::from(ticks));
     }
     Ok(seen)
 }

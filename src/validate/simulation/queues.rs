@@ -1,7 +1,7 @@
 //! Validation runs in which proposals wait for a time, a meeting or a place.
 
-use super::writer::{ALL, BEYOND, DAYS, Member, Stream, body, stage};
-use super::{Frequency, Observation, Observations, Plan, mean_of, watch, whole_days};
+use super::writer::{EXTREME_MERIT, Member, ProposalStream, SUBMISSION_DAYS, UNLIMITED_ATTENTION, stage_toml, uniform_body_toml};
+use super::{DecisionStats, Observation, Observations, Plan, mean_of, run_and_count, whole_days};
 use crate::VectorError;
 use crate::input::Input;
 use folkmoot_base::math;
@@ -16,43 +16,43 @@ pub fn review_window(given: &Input, answer: &Value, plan: Plan) -> Observations 
     let Some(window) = whole_days(given.get("window")?.amount()?).filter(|_| (MIN_ARRIVAL_RATE..=20.0).contains(&rate)) else {
         return Ok(None);
     };
-    let route = stage(&format!(r#"timelock = {{ delay = "{window} days" }}"#));
-    let stream = Stream { rate, ..Stream::daily(plan, DAYS + window, 0.0) };
-    let seen = watch(given, &stream.with(&route), window, plan)?;
-    let empty = mean_of(answer, "p_empty", &seen.empty);
+    let route = stage_toml(&format!(r#"timelock = {{ delay = "{window} days" }}"#));
+    let stream = ProposalStream { rate, ..ProposalStream::daily(plan, SUBMISSION_DAYS + window, 0.0) };
+    let seen = run_and_count(given, &stream.with(&route), window, plan)?;
+    let empty = mean_of(answer, "p_empty", &seen.idle_tick_shares);
     // Days a window apart share no proposal. Where so few are empty that none is seen, they still tell how many might have been.
-    let apart = plan.replicates as f64 * f64::from(DAYS / window);
+    let apart = plan.replicates as f64 * f64::from(SUBMISSION_DAYS / window);
     let error = empty.error.max(math::sqrt(empty.expected * (1.0 - empty.expected) / apart));
     Ok(Some(vec![
-        mean_of(answer, "mean_latency", &seen.latency),
-        mean_of(answer, "mean_in_flight", &seen.open),
+        mean_of(answer, "mean_latency", &seen.latencies),
+        mean_of(answer, "mean_in_flight", &seen.mean_open_proposals),
         Observation { error, ..empty },
     ]))
 }
 
 /// A board of one clerk, who votes on at most `slots` proposals at each meeting.
-fn meeting_board(every: &str, slots: u32) -> String {
-    let clerk = [Member { tokens: 1, attention: ALL, theta: 0.0 }];
+fn meeting_board_toml(every: &str, slots: u32) -> String {
+    let clerk = [Member { tokens: 1, attention: UNLIMITED_ATTENTION, theta: 0.0 }];
     let meets = format!("\nmeets = {{ every = \"{every}\", slots = {slots}, attendance = 1 }}");
-    body("board", &clerk) + &meets + &stage(r#"vote = { body = "board", quorum = "none", majority = "half" }"#)
+    uniform_body_toml("board", &clerk) + &meets + &stage_toml(r#"vote = { body = "board", quorum = "none", majority = "half" }"#)
 }
 
 /// Meetings that deal with all there is. A tick is an hour, half of which the grid may add or take.
 pub fn periodic_meeting(given: &Input, answer: &Value, plan: Plan) -> Observations {
-    const HOURS: u32 = 24;
+    const HOURS_PER_DAY: u32 = 24;
     let rate = given.get("arrival_rate")?.amount()?;
     let Some(period) = whole_days(given.get("period")?.amount()?).filter(|_| (MIN_ARRIVAL_RATE..=20.0).contains(&rate)) else {
         return Ok(None);
     };
-    let board = meeting_board(&format!("{period} days"), 100_000);
+    let board = meeting_board_toml(&format!("{period} days"), 100_000);
     // Whole periods, or those who come late in one would be missed.
-    let days = period * (DAYS / period + 2);
-    let stream = Stream { rate, tick: "1 hour", ..Stream::daily(plan, days, BEYOND) };
+    let days = period * (SUBMISSION_DAYS / period + 2);
+    let stream = ProposalStream { rate, tick: "1 hour", ..ProposalStream::daily(plan, days, EXTREME_MERIT) };
     let few = Plan { replicates: plan.replicates.div_ceil(4), ..plan };
-    let mut seen = watch(given, &stream.with(&board), period * HOURS, few)?;
-    seen.latency.iter_mut().for_each(|ticks| *ticks /= f64::from(HOURS));
+    let mut seen = run_and_count(given, &stream.with(&board), period * HOURS_PER_DAY, few)?;
+    seen.latencies.iter_mut().for_each(|ticks| *ticks /= f64::from(HOURS_PER_DAY));
     let key = "mean_latency_if_unbounded";
-    Ok(Some(vec![Observation { slack: 0.5 / f64::from(HOURS), ..mean_of(answer, key, &seen.latency) }]))
+    Ok(Some(vec![Observation { slack: 0.5 / f64::from(HOURS_PER_DAY), ..mean_of(answer, key, &seen.latencies) }]))
 }
 
 /// Ticks of an hour that a period or a mean service is scaled to: half a tick, which the grid may add or take, is then a quarter of a
@@ -66,7 +66,7 @@ pub fn slotted_capacity(given: &Input, answer: &Value, plan: Plan) -> Observatio
     if slots == 0 || rate * period < MIN_ARRIVAL_RATE || rate * period >= 0.9 * f64::from(slots) || rate * period > 20.0 {
         return Ok(None);
     }
-    let board = meeting_board(&format!("{TICKS_PER_PERIOD} hours"), slots);
+    let board = meeting_board_toml(&format!("{TICKS_PER_PERIOD} hours"), slots);
     let seen = simulate_long_run(given, plan, (rate * period, slots), &board)?;
     Ok(Some(vec![latency_observation(&seen, answer, "mean_latency", period)]))
 }
@@ -81,10 +81,13 @@ pub fn mmc(given: &Input, answer: &Value, plan: Plan) -> Observations {
     // A clerk who reads everything alone, at a rate that takes `UNIT` ticks on average once rounded up to whole ticks.
     let rate = -math::ln_1p(-1.0 / f64::from(TICKS_PER_PERIOD)) * 24.0;
     let clerk = [Member { tokens: 1, attention: rate, theta: 0.0 }];
-    let route = stage(&format!("at_a_time = {servers}\nexecutive = {{ body = \"clerk\" }}"));
-    let seen = simulate_long_run(given, plan, (load, servers), &(body("clerk", &clerk) + &route))?;
+    let route = stage_toml(&format!("at_a_time = {servers}\nexecutive = {{ body = \"clerk\" }}"));
+    let seen = simulate_long_run(given, plan, (load, servers), &(uniform_body_toml("clerk", &clerk) + &route))?;
     let service = 1.0 / given.get("service_rate")?.amount()?;
-    Ok(Some(vec![latency_observation(&seen, answer, "mean_time", service), mean_of(answer, "mean_in_system", &seen.open)]))
+    Ok(Some(vec![
+        latency_observation(&seen, answer, "mean_time", service),
+        mean_of(answer, "mean_in_system", &seen.mean_open_proposals),
+    ]))
 }
 
 /// A body that deals with one at a time, each of which takes the same time.
@@ -94,13 +97,16 @@ pub fn md1(given: &Input, answer: &Value, plan: Plan) -> Observations {
     if !(MIN_ARRIVAL_RATE..0.9).contains(&load) {
         return Ok(None);
     }
-    let route = stage(&format!("at_a_time = 1\ntimelock = {{ delay = \"{TICKS_PER_PERIOD} hours\" }}"));
+    let route = stage_toml(&format!("at_a_time = 1\ntimelock = {{ delay = \"{TICKS_PER_PERIOD} hours\" }}"));
     let seen = simulate_long_run(given, plan, (load, 1), &route)?;
-    Ok(Some(vec![latency_observation(&seen, answer, "mean_time", service), mean_of(answer, "mean_in_system", &seen.open)]))
+    Ok(Some(vec![
+        latency_observation(&seen, answer, "mean_time", service),
+        mean_of(answer, "mean_in_system", &seen.mean_open_proposals),
+    ]))
 }
 
 /// The time that all took, where a period or a mean service is so long. Ticks are counted from their morning: one tick either way.
-fn latency_observation(seen: &Frequency, answer: &Value, key: &'static str, length: f64) -> Observation {
+fn latency_observation(seen: &DecisionStats, answer: &Value, key: &'static str, length: f64) -> Observation {
     let unit = f64::from(TICKS_PER_PERIOD) / length;
     let time: Vec<f64> = seen.mean_latency.iter().map(|ticks| ticks / unit).collect();
     Observation { slack: 1.0 / unit, ..mean_of(answer, key, &time) }
@@ -112,13 +118,17 @@ fn latency_observation(seen: &Frequency, answer: &Value, key: &'static str, leng
 /// takes long, and what is seen before is too little.
 ///
 /// * `load`: proposals that come in during one service or period; `places`: those that are dealt with in it.
-fn simulate_long_run(given: &Input, plan: Plan, (load, places): (f64, u32), rest: &str) -> Result<Frequency, VectorError> {
-    const UNITS: u32 = 600;
+fn simulate_long_run(given: &Input, plan: Plan, (load, places): (f64, u32), rest: &str) -> Result<DecisionStats, VectorError> {
+    const N_MEASURED_PERIODS: u32 = 600;
     let forgets = math::sqrt(f64::from(places)) - math::sqrt(load);
     let fills = (2.0 / (forgets * forgets)).ceil().max(30.0) as u32;
-    let hours = TICKS_PER_PERIOD * (UNITS + 2 * fills);
+    let hours = TICKS_PER_PERIOD * (N_MEASURED_PERIODS + 2 * fills);
     let days = hours.div_ceil(24);
-    let stream = Stream { rate: 24.0 * load / f64::from(TICKS_PER_PERIOD), tick: "1 hour", ..Stream::daily(plan, days, BEYOND) };
+    let stream = ProposalStream {
+        rate: 24.0 * load / f64::from(TICKS_PER_PERIOD),
+        tick: "1 hour",
+        ..ProposalStream::daily(plan, days, EXTREME_MERIT)
+    };
     let some = Plan { replicates: plan.replicates.div_ceil(4), ..plan };
-    watch(given, &stream.with(rest), TICKS_PER_PERIOD * fills, some)
+    run_and_count(given, &stream.with(rest), TICKS_PER_PERIOD * fills, some)
 }

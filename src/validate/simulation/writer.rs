@@ -11,10 +11,10 @@ use std::slice;
 const NEUTRAL_BEHAVIOUR: &str = "vigilance = { materiality = 1, suspicion = 0, candour = 0, shared_error = 0, reaction = 0 }";
 
 /// Days in which proposals that count are made, and half a proposal a day.
-pub(super) const DAYS: u32 = 200;
+pub(super) const SUBMISSION_DAYS: u32 = 200;
 
 /// A stream of like proposals by an outsider, with no pull on the course.
-pub(super) struct Stream {
+pub(super) struct ProposalStream {
     pub seed: u64,
     pub days: u32,
     /// Length of a tick.
@@ -24,15 +24,15 @@ pub(super) struct Stream {
     pub merit: f64,
 }
 
-impl Stream {
+impl ProposalStream {
     /// One tick a day, and half a proposal.
-    pub fn daily(plan: Plan, days: u32, merit: f64) -> Stream {
-        Stream { seed: plan.seed, days, tick: "1 day", rate: 0.5, merit }
+    pub fn daily(plan: Plan, days: u32, merit: f64) -> ProposalStream {
+        ProposalStream { seed: plan.seed, days, tick: "1 day", rate: 0.5, merit }
     }
 
     /// The scenario, with what it leads to.
     pub fn with(&self, rest: &str) -> String {
-        let Stream { seed, days, tick, rate, merit } = self;
+        let ProposalStream { seed, days, tick, rate, merit } = self;
         format!(
             r#"
 schema = 1
@@ -78,36 +78,36 @@ pub(super) struct Member {
 }
 
 /// A body of members who judge with an error of their own and nothing else.
-pub(super) fn body(name: &str, members: &[Member]) -> String {
-    group_table(&format!("of_{name}"), name, members, 0.0) + &body_table(name)
+pub(super) fn uniform_body_toml(name: &str, members: &[Member]) -> String {
+    group_table_toml(&format!("of_{name}"), name, members, 0.0) + &body_table_toml(name)
 }
 
 /// The same of members each of whom is inclined by so much more than the merit tells, as a difference of merit: a group for each.
-pub(super) fn body_of_unlike(name: &str, members: &[Member], inclined: &[f64]) -> String {
+pub(super) fn mixed_body_toml(name: &str, members: &[Member], inclined: &[f64]) -> String {
     let alike = inclined.windows(2).all(|pair| (pair[0] - pair[1]).abs() < 1e-12);
     let groups: String = match inclined.first() {
-        Some(inclined) if alike => group_table(&format!("of_{name}"), name, members, *inclined),
+        Some(inclined) if alike => group_table_toml(&format!("of_{name}"), name, members, *inclined),
         _ => {
             let each = members.iter().zip(inclined).enumerate();
             each.map(|(idx, (member, inclined))| {
-                group_table(&format!("of_{name}_{idx}"), name, slice::from_ref(member), *inclined)
+                group_table_toml(&format!("of_{name}_{idx}"), name, slice::from_ref(member), *inclined)
             })
             .collect()
         }
     };
-    groups + &body_table(name)
+    groups + &body_table_toml(name)
 }
 
 /// One stage of the proposals' route, with these lines as its keys.
-pub(super) fn stage(keys: &str) -> String {
+pub(super) fn stage_toml(keys: &str) -> String {
     format!("\n[[decisions.operational.route]]\n{keys}\n")
 }
 
-fn body_table(name: &str) -> String {
+fn body_table_toml(name: &str) -> String {
     format!("[bodies.{name}]\nkind = \"community\"\n")
 }
 
-fn group_table(group: &str, body: &str, members: &[Member], inclined: f64) -> String {
+fn group_table_toml(group: &str, body: &str, members: &[Member], inclined: f64) -> String {
     let rows = members.iter().enumerate().map(|(idx, member)| {
         let Member { tokens, attention, theta } = member;
         format!("{{ name = \"m{idx}\", tokens = {tokens}, attention = {attention}, theta = {theta} }}")
@@ -134,33 +134,33 @@ members = [{}]
 }
 
 /// Reads everything at once.
-pub(super) const ALL: f64 = 1_000.0;
+pub(super) const UNLIMITED_ATTENTION: f64 = 1_000.0;
 /// Looks worse, or better, than anything.
-pub(super) const BEYOND: f64 = 50.0;
+pub(super) const EXTREME_MERIT: f64 = 50.0;
 
 /// How bad a proposal of merit `h` must look to who objects with this probability.
-pub(super) fn theta(objects: f64, h: f64) -> f64 {
+pub(super) fn objection_threshold(objects: f64, h: f64) -> f64 {
     if objects <= 0.0 {
-        BEYOND
+        EXTREME_MERIT
     } else if objects >= 1.0 {
-        -BEYOND
+        -EXTREME_MERIT
     } else {
         -0.5 * (math::normal_quantile(objects) + h)
     }
 }
 
 /// The merit at which who votes says yes with this probability.
-pub(super) fn merit(says_yes: f64) -> f64 {
+pub(super) fn merit_for_yes_chance(says_yes: f64) -> f64 {
     if says_yes <= 0.0 {
-        -BEYOND
+        -EXTREME_MERIT
     } else if says_yes >= 1.0 {
-        BEYOND
+        EXTREME_MERIT
     } else {
         math::normal_quantile(says_yes)
     }
 }
 
 /// Items a day of who votes within a week with this probability.
-pub(super) fn attention(votes: f64) -> f64 {
-    if votes >= 1.0 { ALL } else { -math::ln_1p(-votes) / 7.0 }
+pub(super) fn attention_for_turnout(votes: f64) -> f64 {
+    if votes >= 1.0 { UNLIMITED_ATTENTION } else { -math::ln_1p(-votes) / 7.0 }
 }

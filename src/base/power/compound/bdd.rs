@@ -17,7 +17,7 @@ use std::cmp::Reverse;
 
 /// Most nodes times players, of which at least `PLAYERS` are reckoned with: some seconds, and 16 bytes a node.
 const MAX_STEPS: usize = 4_000_000_000;
-const PLAYERS: usize = 200;
+const MIN_COSTED_PLAYERS: usize = 200;
 
 /// Most players: the share of one coalition among all is still a float.
 const MAX_PLAYERS: usize = 900;
@@ -26,58 +26,58 @@ const MAX_PLAYERS: usize = 900;
 const MAX_COUNTERS: usize = 1 << 20;
 
 /// Probabilities below this are none, for the smallest floats are slow.
-const NEGLIGIBLE: f64 = 1e-290;
+const NEGLIGIBLE_PROBABILITY: f64 = 1e-290;
 
 struct Bdd {
     /// A player, and for each node where refusing and joining lead in the next layer.
     layers: Vec<(usize, Vec<[u32; 2]>)>,
     /// The probability of carrying, at each node behind the last layer.
-    leaves: Vec<f64>,
+    leaf_win_probabilities: Vec<f64>,
 }
 
 impl Compound {
     /// By counting; `None` where that would take longer than seconds.
-    pub(super) fn counted(&self, group_of: &[usize]) -> Option<PowerTable> {
-        let mut bdd = Bdd::of(self)?;
+    pub(super) fn exact_power_table(&self, group_of: &[usize]) -> Option<PowerTable> {
+        let mut bdd = Bdd::from_game(self)?;
         let mut shapley = vec![0.0; group_of.len()];
         for (p, weight) in gauss_legendre(group_of.len().div_ceil(2)) {
-            shapley.iter_mut().zip(bdd.pass(|_| p).1).for_each(|(sum, turns)| *sum += weight * turns);
+            shapley.iter_mut().zip(bdd.win_and_swings(|_| p).1).for_each(|(sum, turns)| *sum += weight * turns);
         }
         // The rarer outcome is counted: next to 1 a float has no digits for it.
-        let mostly_carries = bdd.pass(|_| 0.5).0 > 0.5;
-        bdd.leaves.iter_mut().filter(|_| mostly_carries).for_each(|leaf| *leaf = 1.0 - *leaf);
-        let (rare, mut swings) = bdd.pass(|_| 0.5);
+        let mostly_carries = bdd.win_and_swings(|_| 0.5).0 > 0.5;
+        bdd.leaf_win_probabilities.iter_mut().filter(|_| mostly_carries).for_each(|leaf| *leaf = 1.0 - *leaf);
+        let (rare, mut swings) = bdd.win_and_swings(|_| 0.5);
         let (act, fail) = if mostly_carries { (1.0 - rare, rare) } else { (rare, 1.0 - rare) };
         // Equals are neighbours, and get the same rounding.
         for pair in bdd.layers.windows(2).filter(|pair| self.votes[pair[0].0] == self.votes[pair[1].0]) {
             (swings[pair[1].0], shapley[pair[1].0]) = (swings[pair[0].0], shapley[pair[0].0]);
         }
         let all_swings: f64 = swings.iter().sum();
-        let share = |part: f64, whole: f64| (whole > 0.0).then(|| exact(part / whole));
+        let share = |part: f64, whole: f64| (whole > 0.0).then(|| rounded_exact_estimate(part / whole));
         let indices = |[lost, gained]: [f64; 2], swings: f64, shapley: f64| Indices {
-            banzhaf_absolute: exact(lost + gained),
+            banzhaf_absolute: rounded_exact_estimate(lost + gained),
             banzhaf: share(swings, all_swings),
-            shapley_shubik: exact(shapley),
+            shapley_shubik: rounded_exact_estimate(shapley),
             coleman_prevent: share(lost, act),
             coleman_initiate: share(gained, fail),
         };
         let of_group = |group: usize| {
             let sum = |of: &[f64]| of.iter().zip(group_of).filter(|(_, own)| **own == group).map(|(one, _)| one).sum();
-            let change = |p: f64| (bdd.pass(|player| if group_of[player] == group { p } else { 0.5 }).0 - rare).abs();
+            let change = |p: f64| (bdd.win_and_swings(|player| if group_of[player] == group { p } else { 0.5 }).0 - rare).abs();
             indices([0.0, 1.0].map(change), sum(&swings), sum(&shapley))
         };
         Some(PowerTable {
             method: Method::Exact,
-            act: exact(act),
+            act: rounded_exact_estimate(act),
             parties: swings.iter().zip(&shapley).map(|(swings, shapley)| indices([swings / 2.0; 2], *swings, *shapley)).collect(),
             groups: (0..=*group_of.iter().max()?).map(of_group).collect(),
         })
     }
 
     /// Where those who are `left` cannot change how a stage ends, a tally becomes the first that ends so.
-    fn settle(&self, player: usize, tallies: &mut [Side], left: &[Side]) {
-        let mut utmost = self.all.clone();
-        for (hurdle, _) in &self.hurdles {
+    fn normalise_decided(&self, player: usize, tallies: &mut [Side], left: &[Side]) {
+        let mut utmost = self.full_tally.clone();
+        for (hurdle, _) in &self.stages {
             if !self.votes[player].iter().any(|(counter, _)| hurdle.counters.contains(counter)) {
                 continue;
             }
@@ -96,26 +96,26 @@ impl Compound {
 }
 
 impl Bdd {
-    fn of(game: &Compound) -> Option<Bdd> {
-        let (n, len) = (Some(game.votes.len()).filter(|n| *n <= MAX_PLAYERS)?, game.all.len());
+    fn from_game(game: &Compound) -> Option<Bdd> {
+        let (n, len) = (Some(game.votes.len()).filter(|n| *n <= MAX_PLAYERS)?, game.full_tally.len());
         // Body by body, the largest first, and in each the heaviest first: few stages are then undecided at once.
         let mut players: Vec<usize> = (0..n).collect();
         players.sort_by_cached_key(|player| {
             let counters: Vec<usize> = game.votes[*player].iter().map(|(counter, _)| *counter).collect();
-            let own = game.hurdles.iter().filter(|(hurdle, _)| counters.iter().any(|at| hurdle.counters.contains(at)));
+            let own = game.stages.iter().filter(|(hurdle, _)| counters.iter().any(|at| hurdle.counters.contains(at)));
             Reverse((own.map(|(hurdle, _)| hurdle.n_players).min(), counters, &game.votes[*player]))
         });
-        let (mut tallies, mut left, mut layers, mut n_nodes) = (game.tally([]), game.all.clone(), Vec::new(), 0);
+        let (mut tallies, mut left, mut layers, mut n_nodes) = (game.tally_players([]), game.full_tally.clone(), Vec::new(), 0);
         for player in players {
             let width = tallies.len() / len;
             n_nodes += width;
-            if tallies.len() > MAX_COUNTERS || n_nodes + width * (n - layers.len()) / 4 > MAX_STEPS / n.max(PLAYERS) {
+            if tallies.len() > MAX_COUNTERS || n_nodes + width * (n - layers.len()) / 4 > MAX_STEPS / n.max(MIN_COSTED_PLAYERS) {
                 return None;
             }
             let mut children = tallies.repeat(2);
             children.chunks_exact_mut(len).skip(width).for_each(|tally| game.update_tally(tally, player, true));
             game.update_tally(&mut left, player, false);
-            game.settle(player, &mut children, &left);
+            game.normalise_decided(player, &mut children, &left);
             let mut sorted: Vec<(&[Side], usize)> = children.chunks_exact(len).zip(0..).collect();
             sorted.sort_by_key(|(tally, _)| *tally);
             let mut edges = vec![[0; 2]; width];
@@ -126,21 +126,24 @@ impl Bdd {
             }
             layers.push((player, edges));
         }
-        Some(Bdd { layers, leaves: tallies.chunks_exact(len).map(|tally| game.chance(tally, PanelDraw::Fair)).collect() })
+        Some(Bdd {
+            layers,
+            leaf_win_probabilities: tallies.chunks_exact(len).map(|tally| game.win_prob(tally, PanelDraw::Fair)).collect(),
+        })
     }
 
     /// Where each player joins with its probability: the mean of the leaves, and by how much each player changes it.
-    fn pass(&self, joins: impl Fn(usize) -> f64) -> (f64, Vec<f64>) {
-        let mut values = vec![self.leaves.clone()];
+    fn win_and_swings(&self, joins: impl Fn(usize) -> f64) -> (f64, Vec<f64>) {
+        let mut values = vec![self.leaf_win_probabilities.clone()];
         for (player, edges) in self.layers.iter().rev() {
             let (p, below) = (joins(*player), &values[values.len() - 1]);
             let means = edges.iter().map(|[no, yes]| (1.0 - p) * below[*no as usize] + p * below[*yes as usize]);
-            values.push(means.map(|mean| if mean < NEGLIGIBLE { 0.0 } else { mean }).collect());
+            values.push(means.map(|mean| if mean < NEGLIGIBLE_PROBABILITY { 0.0 } else { mean }).collect());
         }
         let (mut reach, mut turns) = (vec![1.0], vec![0.0; self.layers.len()]);
         for ((player, edges), below) in self.layers.iter().zip(values.iter().rev().skip(1)) {
             let (p, mut next) = (joins(*player), vec![0.0; below.len()]);
-            for (&[no, yes], here) in edges.iter().zip(reach).filter(|(_, here)| *here >= NEGLIGIBLE) {
+            for (&[no, yes], here) in edges.iter().zip(reach).filter(|(_, here)| *here >= NEGLIGIBLE_PROBABILITY) {
                 turns[*player] += here * (below[yes as usize] - below[no as usize]).abs();
                 next[no as usize] += here * (1.0 - p);
                 next[yes as usize] += here * p;
@@ -152,7 +155,7 @@ impl Bdd {
 }
 
 /// A share to the twelve digits that rounding has left alone.
-fn exact(share: f64) -> Estimate {
+fn rounded_exact_estimate(share: f64) -> Estimate {
     Estimate::exact(format!("{:.11e}", share.abs().min(1.0)).parse().expect("a float reads as it is written"))
 }
 

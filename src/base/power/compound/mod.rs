@@ -26,21 +26,21 @@ use crate::rules::route::{advance, begin};
 use crate::rules::{Route, Side, Step};
 use crate::units::{Money, PartyId, StageId};
 use serde::Serialize;
-use stage_outcome::{Hurdle, PanelDraw};
+use stage_outcome::{GameStage, PanelDraw};
 use std::collections::BTreeMap;
 
 /// The game of a route for proposals of one cost.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Compound {
     /// Each with where its endings lead, behind all that it leads to.
-    hurdles: Vec<(Hurdle, [Successor; 3])>,
-    start: Successor,
+    stages: Vec<(GameStage, [Successor; 3])>,
+    first_step: Successor,
     /// In the order of their ids.
     parties: Vec<PartyId>,
     /// By player.
     votes: Vec<TallyContribution>,
     /// The tally of all players. A tally has a counter for each stage, or for each group in a stage that counts groups.
-    all: Vec<Side>,
+    full_tally: Vec<Side>,
 }
 
 /// What a player adds to which counters of a tally.
@@ -85,11 +85,11 @@ pub struct PowerTable {
 struct CompoundBuilder<'r> {
     route: &'r Route,
     cost: Money,
-    assembly: &'r mut dyn FnMut(StageId) -> Assembly,
+    assembly_for_stage: &'r mut dyn FnMut(StageId) -> Assembly,
     /// By stage, once it is entered.
-    entered: Vec<Option<Successor>>,
-    hurdles: Vec<(Hurdle, [Successor; 3])>,
-    votes: BTreeMap<PartyId, TallyContribution>,
+    successor_by_stage: Vec<Option<Successor>>,
+    stages: Vec<(GameStage, [Successor; 3])>,
+    contributions_by_party: BTreeMap<PartyId, TallyContribution>,
     n_counters: usize,
 }
 
@@ -100,20 +100,20 @@ impl CompoundBuilder<'_> {
             Step::Passed => return Ok(Successor::Success),
             Step::Revise(..) | Step::Rejected | Step::Lapsed | Step::Withdrawn => return Ok(Successor::Failure),
         };
-        if let Some(known) = self.entered[stage.idx()] {
+        if let Some(known) = self.successor_by_stage[stage.idx()] {
             return Ok(known);
         }
         // What comes back to a stage goes round for ever.
-        self.entered[stage.idx()] = Some(Successor::Failure);
-        let assembly = (self.assembly)(stage);
-        let hurdle = Hurdle::new(&self.route[stage.idx()], &assembly, self.n_counters, &mut self.votes)?;
+        self.successor_by_stage[stage.idx()] = Some(Successor::Failure);
+        let assembly = (self.assembly_for_stage)(stage);
+        let hurdle = GameStage::new(&self.route[stage.idx()], &assembly, self.n_counters, &mut self.contributions_by_party)?;
         self.n_counters = hurdle.counters.end;
         let mut next = [Successor::Failure; 3];
         for ending in hurdle.endings.iter().flatten() {
             next[*ending as usize] = self.add_step(advance(self.route, stage, *ending, self.cost, u8::MAX))?;
         }
-        self.hurdles.push((hurdle, next));
-        Ok(*self.entered[stage.idx()].insert(Successor::Hurdle(self.hurdles.len() - 1)))
+        self.stages.push((hurdle, next));
+        Ok(*self.successor_by_stage[stage.idx()].insert(Successor::Hurdle(self.stages.len() - 1)))
     }
 }
 
@@ -125,14 +125,22 @@ impl Compound {
     /// # Errors
     /// Why there is no game, as a clause: a rule on the way is none, or the outcome depends on nobody.
     pub fn of(route: &Route, cost: Money, assembly: &mut dyn FnMut(StageId) -> Assembly) -> Result<Compound, &'static str> {
-        let entered = vec![None; route.len()];
-        let mut layup =
-            CompoundBuilder { route, cost, assembly, entered, hurdles: Vec::new(), votes: BTreeMap::new(), n_counters: 0 };
-        let start = layup.add_step(begin(route, cost))?;
-        let (parties, votes) = layup.votes.into_iter().unzip();
-        let mut game = Compound { hurdles: layup.hurdles, start, parties, votes, all: vec![Side::default(); layup.n_counters] };
-        game.all = game.tally(0..game.parties.len());
-        match [Acts::Carry, Acts::Stop].map(|acts| game.succeeds(acts, &game.all)) {
+        let successor_by_stage = vec![None; route.len()];
+        let mut layup = CompoundBuilder {
+            route,
+            cost,
+            assembly_for_stage: assembly,
+            successor_by_stage,
+            stages: Vec::new(),
+            contributions_by_party: BTreeMap::new(),
+            n_counters: 0,
+        };
+        let first_step = layup.add_step(begin(route, cost))?;
+        let (parties, votes) = layup.contributions_by_party.into_iter().unzip();
+        let mut game =
+            Compound { stages: layup.stages, first_step, parties, votes, full_tally: vec![Side::default(); layup.n_counters] };
+        game.full_tally = game.tally_players(0..game.parties.len());
+        match [Acts::Carry, Acts::Stop].map(|acts| game.is_sure_to_succeed(acts, &game.full_tally)) {
             [false, _] => Err(Compound::NEVER),
             [_, false] => Err(Compound::ALWAYS),
             [true, true] => Ok(game),
@@ -152,20 +160,20 @@ impl Compound {
 
     /// Whether these parties, each named once, carry or stop a proposal against all others, whoever is drawn for a panel.
     pub fn can(&self, acts: Acts, parties: &[PartyId]) -> bool {
-        self.succeeds(acts, &self.tally(self.players(parties)))
+        self.is_sure_to_succeed(acts, &self.tally_players(self.voters(parties)))
     }
 
     /// Whether those of these parties who play have the same say in every stage.
     pub fn are_alike(&self, parties: &[PartyId]) -> bool {
-        self.players(parties).is_sorted_by(|one, other| self.votes[*one] == self.votes[*other])
+        self.voters(parties).is_sorted_by(|one, other| self.votes[*one] == self.votes[*other])
     }
 
     /// Whether each of these parties weighs at least as much as each of the others, in every stage.
     pub fn outweigh(&self, parties: &[PartyId], others: &[PartyId]) -> bool {
-        (0..self.all.len()).all(|counter| {
+        (0..self.full_tally.len()).all(|counter| {
             let weight =
                 |player: usize| self.votes[player].iter().find(|(at, _)| *at == counter).map_or(0, |(_, side)| side.weight.0);
-            self.players(parties).map(weight).min() >= self.players(others).map(weight).max()
+            self.voters(parties).map(weight).min() >= self.voters(others).map(weight).max()
         })
     }
 
@@ -173,15 +181,15 @@ impl Compound {
     ///
     /// * `group_of`: the group of each of [`Compound::parties`], from 0.
     pub fn power(&self, group_of: &[usize], stream: &mut Stream) -> PowerTable {
-        self.counted(group_of).unwrap_or_else(|| self.sampled(group_of, None, stream))
+        self.exact_power_table(group_of).unwrap_or_else(|| self.sampled(group_of, None, stream))
     }
 
-    fn players(&self, parties: &[PartyId]) -> impl Iterator<Item = usize> {
+    fn voters(&self, parties: &[PartyId]) -> impl Iterator<Item = usize> {
         parties.iter().filter_map(|party| self.parties.binary_search(party).ok())
     }
 
-    fn tally(&self, players: impl IntoIterator<Item = usize>) -> Vec<Side> {
-        let mut tally = vec![Side::default(); self.all.len()];
+    fn tally_players(&self, players: impl IntoIterator<Item = usize>) -> Vec<Side> {
+        let mut tally = vec![Side::default(); self.full_tally.len()];
         players.into_iter().for_each(|player| self.update_tally(&mut tally, player, true));
         tally
     }
@@ -194,25 +202,25 @@ impl Compound {
     }
 
     /// Whether those of a tally are sure to have their way.
-    fn succeeds(&self, acts: Acts, tally: &[Side]) -> bool {
+    fn is_sure_to_succeed(&self, acts: Acts, tally: &[Side]) -> bool {
         match acts {
-            Acts::Carry => self.chance(tally, PanelDraw::Worst) > 0.5,
-            Acts::Stop => self.chance(&subtract_tallies(&self.all, tally), PanelDraw::Best) < 0.5,
+            Acts::Carry => self.win_prob(tally, PanelDraw::Worst) > 0.5,
+            Acts::Stop => self.win_prob(&subtract_tallies(&self.full_tally, tally), PanelDraw::Best) < 0.5,
         }
     }
 
     /// The probability that those of a tally carry.
-    fn chance(&self, tally: &[Side], lot: PanelDraw) -> f64 {
+    fn win_prob(&self, tally: &[Side], lot: PanelDraw) -> f64 {
         let from = |next: Successor, known: &[f64]| match next {
             Successor::Success => 1.0,
             Successor::Failure => 0.0,
             Successor::Hurdle(at) => known[at],
         };
-        let mut known = Vec::with_capacity(self.hurdles.len());
-        for (hurdle, next) in &self.hurdles {
+        let mut known = Vec::with_capacity(self.stages.len());
+        for (hurdle, next) in &self.stages {
             known.push(hurdle.chance(tally, lot, next.map(|next| from(next, &known))));
         }
-        from(self.start, &known)
+        from(self.first_step, &known)
     }
 }
 

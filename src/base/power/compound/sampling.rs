@@ -5,68 +5,68 @@ use super::stage_outcome::PanelDraw;
 use super::{Compound, Indices, PowerTable, add_tallies, subtract_tallies};
 use crate::dice::Stream;
 use crate::math;
-use crate::power::sampling::{Z, draws, wilson};
+use crate::power::sampling::{Z_95, default_draw_count, wilson_estimate};
 use crate::power::{Estimate, Method};
 use std::collections::BTreeMap;
 
 /// Asking the rules takes about as long as drawing so many players.
-const ASKING: usize = 10;
+const RULE_EVALUATION_COST: usize = 10;
 
 /// A player is tossed for, shuffled, and counted in its order.
-const PASSES: usize = 3;
+const PASSES_PER_PLAYER: usize = 3;
 
 /// Sums for the ratio of two means, part over whole.
 #[derive(Clone, Copy, Default)]
 struct RatioSums {
-    part: f64,
-    whole: f64,
+    numerator: f64,
+    denominator: f64,
     /// Part by part, part by whole, whole by whole.
-    products: [f64; 3],
+    cross_products: [f64; 3],
 }
 
 impl RatioSums {
-    fn add(&mut self, part: f64, whole: f64) {
-        let [parts, mixed, wholes] = self.products;
-        let products = [parts + part * part, mixed + part * whole, wholes + whole * whole];
-        *self = RatioSums { part: self.part + part, whole: self.whole + whole, products };
+    fn add_sample(&mut self, part: f64, whole: f64) {
+        let [parts, mixed, wholes] = self.cross_products;
+        let cross_products = [parts + part * part, mixed + part * whole, wholes + whole * whole];
+        *self = RatioSums { numerator: self.numerator + part, denominator: self.denominator + whole, cross_products };
     }
 
     /// By linearisation, and wider by what so many draws may never have met.
     fn estimate(&self) -> Option<Estimate> {
-        let ([parts, mixed, wholes], value) = (self.products, (self.part / self.whole).min(1.0));
-        let error = math::sqrt((parts - 2.0 * value * mixed + value * value * wholes).max(0.0)) / self.whole;
-        let half = Z * error + Z * Z * wholes / (self.whole * self.whole);
-        (self.whole > 0.0).then(|| Estimate { value, low: (value - half).max(0.0), high: (value + half).min(1.0) })
+        let ([parts, mixed, wholes], value) = (self.cross_products, (self.numerator / self.denominator).min(1.0));
+        let error = math::sqrt((parts - 2.0 * value * mixed + value * value * wholes).max(0.0)) / self.denominator;
+        let half = Z_95 * error + Z_95 * Z_95 * wholes / (self.denominator * self.denominator);
+        (self.denominator > 0.0).then(|| Estimate { value, low: (value - half).max(0.0), high: (value + half).min(1.0) })
     }
 }
 
 /// What the draws say of a group, or of equals.
 #[derive(Clone, Copy, Default)]
 struct IndexSums {
-    absolute: RatioSums,
-    swings: RatioSums,
-    prevent: RatioSums,
-    initiate: RatioSums,
-    pivots: f64,
+    absolute_banzhaf: RatioSums,
+    swing_share: RatioSums,
+    power_to_prevent: RatioSums,
+    power_to_initiate: RatioSums,
+    n_pivots: f64,
 }
 
 impl IndexSums {
     /// A coalition carries with this chance, of which so much is lost by leaving and gained by joining.
     fn add(&mut self, chance: f64, [lost, gained]: [f64; 2]) {
-        self.absolute.add(lost + gained, 1.0);
-        self.prevent.add(lost, chance);
-        self.initiate.add(gained, 1.0 - chance);
+        self.absolute_banzhaf.add_sample(lost + gained, 1.0);
+        self.power_to_prevent.add_sample(lost, chance);
+        self.power_to_initiate.add_sample(gained, 1.0 - chance);
     }
 
     fn indices(&self, shared_by: usize) -> Indices {
         let n = shared_by as f64;
         let each = |all: Estimate| Estimate { value: all.value / n, low: all.low / n, high: all.high / n };
         Indices {
-            banzhaf_absolute: self.absolute.estimate().expect("something was drawn"),
-            banzhaf: self.swings.estimate().map(each),
-            shapley_shubik: each(wilson(self.pivots, self.absolute.whole)),
-            coleman_prevent: self.prevent.estimate(),
-            coleman_initiate: self.initiate.estimate(),
+            banzhaf_absolute: self.absolute_banzhaf.estimate().expect("something was drawn"),
+            banzhaf: self.swing_share.estimate().map(each),
+            shapley_shubik: each(wilson_estimate(self.n_pivots, self.absolute_banzhaf.denominator)),
+            coleman_prevent: self.power_to_prevent.estimate(),
+            coleman_initiate: self.power_to_initiate.estimate(),
         }
     }
 }
@@ -78,27 +78,29 @@ impl Compound {
         group_of.iter().zip(&self.votes).enumerate().for_each(|(player, key)| classes.entry(key).or_default().push(player));
         let classes: Vec<Vec<usize>> = classes.into_values().collect();
         let mut class_of = vec![0; group_of.len()];
-        let mut wholes = vec![self.tally([]); group_of.iter().max().map_or(0, |last| last + 1)];
+        let mut wholes = vec![self.tally_players([]); group_of.iter().max().map_or(0, |last| last + 1)];
         for (class, player) in classes.iter().enumerate().flat_map(|(class, all)| all.iter().map(move |one| (class, *one))) {
             class_of[player] = class;
             self.update_tally(&mut wholes[group_of[player]], player, true);
         }
-        let questions: usize = self.hurdles.iter().map(|(hurdle, _)| hurdle.n_questions()).sum();
+        let questions: usize = self.stages.iter().map(|(hurdle, _)| hurdle.n_questions()).sum();
         let tallies = classes.len() + 2 * wholes.len() + group_of.len().ilog2() as usize;
-        let n_draws = n_draws.unwrap_or_else(|| draws(PASSES * group_of.len() + ASKING * questions * tallies));
+        let n_draws = n_draws.unwrap_or_else(|| {
+            default_draw_count(PASSES_PER_PLAYER * group_of.len() + RULE_EVALUATION_COST * questions * tallies)
+        });
         let [mut equals, mut groups] = [classes.len(), wholes.len()].map(|n| vec![IndexSums::default(); n]);
         // The first of equals stands for each of them: the votes of a crowd lie all over the memory.
         let firsts: Vec<usize> = class_of.iter().map(|class| classes[*class][0]).collect();
         let (mut act, mut order) = (RatioSums::default(), firsts.clone());
         for _ in 0..n_draws {
-            let (mut heads, mut parts) = (vec![0; classes.len()], vec![self.tally([]); wholes.len()]);
+            let (mut heads, mut parts) = (vec![0; classes.len()], vec![self.tally_players([]); wholes.len()]);
             for &player in firsts.iter().filter(|_| stream.uniform() < 0.5) {
                 heads[class_of[player]] += 1;
                 self.update_tally(&mut parts[group_of[player]], player, true);
             }
-            let mut tally = parts.iter().fold(self.tally([]), |sum, part| add_tallies(&sum, part));
-            let chance = self.chance(&tally, PanelDraw::Fair);
-            act.add(chance, 1.0);
+            let mut tally = parts.iter().fold(self.tally_players([]), |sum, part| add_tallies(&sum, part));
+            let chance = self.win_prob(&tally, PanelDraw::Fair);
+            act.add_sample(chance, 1.0);
             let (mut by_class, mut by_group) = (Vec::with_capacity(classes.len()), vec![0.0; wholes.len()]);
             for ((class, heads), sums) in classes.iter().zip(heads).zip(&mut equals) {
                 let turns = [(heads, false, chance), (class.len() - heads, true, 1.0 - chance)].map(|(n, joins, at_stake)| {
@@ -106,7 +108,7 @@ impl Compound {
                         return 0.0;
                     }
                     self.update_tally(&mut tally, class[0], joins);
-                    let change = (self.chance(&tally, PanelDraw::Fair) - chance).abs();
+                    let change = (self.win_prob(&tally, PanelDraw::Fair) - chance).abs();
                     self.update_tally(&mut tally, class[0], !joins);
                     n as f64 * change
                 });
@@ -117,16 +119,16 @@ impl Compound {
             for ((part, whole), sums) in parts.iter().zip(&wholes).zip(&mut groups) {
                 let others = subtract_tallies(&tally, part);
                 let without_and_with = [&others, &add_tallies(&others, whole)];
-                sums.add(chance, without_and_with.map(|tally| (self.chance(tally, PanelDraw::Fair) - chance).abs()));
+                sums.add(chance, without_and_with.map(|tally| (self.win_prob(tally, PanelDraw::Fair) - chance).abs()));
             }
             let all: f64 = by_group.iter().sum();
             for (sums, own) in equals.iter_mut().zip(by_class).chain(groups.iter_mut().zip(by_group)) {
-                sums.swings.add(own, all);
+                sums.swing_share.add_sample(own, all);
             }
             stream.shuffle(&mut order);
-            let pivot = self.pivot(&order, stream.uniform());
-            equals[class_of[pivot]].pivots += 1.0;
-            groups[group_of[pivot]].pivots += 1.0;
+            let pivot = self.pivotal_player(&order, stream.uniform());
+            equals[class_of[pivot]].n_pivots += 1.0;
+            groups[group_of[pivot]].n_pivots += 1.0;
         }
         PowerTable {
             method: Method::Sampled { draws: n_draws },
@@ -137,12 +139,12 @@ impl Compound {
     }
 
     /// The player with whom the chance of carrying rises above a bar, by bisection.
-    fn pivot(&self, mut order: &[usize], bar: f64) -> usize {
-        let mut before = self.tally([]);
+    fn pivotal_player(&self, mut order: &[usize], bar: f64) -> usize {
+        let mut before = self.tally_players([]);
         while order.len() > 1 {
             let (early, late) = order.split_at(order.len() / 2);
-            let with = add_tallies(&before, &self.tally(early.iter().copied()));
-            if self.chance(&with, PanelDraw::Fair) > bar { order = early } else { (order, before) = (late, with) }
+            let with = add_tallies(&before, &self.tally_players(early.iter().copied()));
+            if self.win_prob(&with, PanelDraw::Fair) > bar { order = early } else { (order, before) = (late, with) }
         }
         order[0]
     }

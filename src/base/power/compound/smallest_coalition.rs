@@ -19,23 +19,31 @@ const MAX_BRANCHES: u32 = 1 << 17;
 impl Compound {
     /// One smallest coalition that [`Compound::can`], in order, and whether it is proven that none is smaller.
     pub fn smallest(&self, acts: Acts) -> (Vec<PartyId>, bool) {
-        let stages = self.hurdles.iter().map(|(hurdle, _)| hurdle.counters.clone());
-        let guesses =
-            stages.chain((self.hurdles.len() > 1).then_some(0..self.all.len())).map(|counters| self.greedy(acts, &counters));
-        let best = guesses.min_by_key(Vec::len).expect("a game has a stage");
-        let chains = self.chains();
-        let mut search = BranchAndBound { game: self, acts, tops: self.tops(), taken: Vec::new(), best, branches: 0 };
-        let nobody = self.tally([]);
-        let is_proven = !search.may_succeed(&nobody, &self.all, search.best.len() - 1)
-            || chains.as_ref().is_some_and(|chains| search.branch(chains, &nobody, &self.all));
-        search.best.sort_unstable();
-        (search.best.iter().map(|player| self.parties[*player]).collect(), is_proven)
+        let stages = self.stages.iter().map(|(hurdle, _)| hurdle.counters.clone());
+        let guesses = stages
+            .chain((self.stages.len() > 1).then_some(0..self.full_tally.len()))
+            .map(|counters| self.greedy_coalition(acts, &counters));
+        let best_coalition = guesses.min_by_key(Vec::len).expect("a game has a stage");
+        let chains = self.dominance_chains();
+        let mut search = BranchAndBound {
+            game: self,
+            coalition_goal: acts,
+            max_contributions: self.max_contributions(),
+            chosen_players: Vec::new(),
+            best_coalition,
+            branches: 0,
+        };
+        let nobody = self.tally_players([]);
+        let is_proven = !search.may_succeed(&nobody, &self.full_tally, search.best_coalition.len() - 1)
+            || chains.as_ref().is_some_and(|chains| search.branch(chains, &nobody, &self.full_tally));
+        search.best_coalition.sort_unstable();
+        (search.best_coalition.iter().map(|player| self.parties[*player]).collect(), is_proven)
     }
 
     /// All, less whoever is not needed, beginning with those who have least to say in these counters.
-    fn greedy(&self, acts: Acts, counters: &std::ops::Range<usize>) -> Vec<usize> {
+    fn greedy_coalition(&self, acts: Acts, counters: &std::ops::Range<usize>) -> Vec<usize> {
         let share = |&(counter, vote): &(usize, Side)| {
-            let all = self.all[counter];
+            let all = self.full_tally[counter];
             f64::from(vote.seats) / f64::from(all.seats.max(1)) + vote.weight.0 as f64 / all.weight.0.max(1) as f64
         };
         let mut players: Vec<usize> = (0..self.votes.len()).rev().collect();
@@ -45,10 +53,10 @@ impl Compound {
             // Floats without a sign are in the order of their bits.
             [here.map(share).sum::<f64>(), votes.map(share).sum()].map(|say| say.abs().to_bits())
         });
-        let mut tally = self.all.clone();
+        let mut tally = self.full_tally.clone();
         players.retain(|player| {
             self.update_tally(&mut tally, *player, false);
-            let is_needed = !self.succeeds(acts, &tally);
+            let is_needed = !self.is_sure_to_succeed(acts, &tally);
             if is_needed {
                 self.update_tally(&mut tally, *player, true);
             }
@@ -58,8 +66,8 @@ impl Compound {
     }
 
     /// By counter and number of players: the most that they add to it.
-    fn tops(&self) -> Vec<Vec<Side>> {
-        let mut tops = vec![vec![Side::default()]; self.all.len()];
+    fn max_contributions(&self) -> Vec<Vec<Side>> {
+        let mut tops = vec![vec![Side::default()]; self.full_tally.len()];
         self.votes.iter().flatten().for_each(|(counter, vote)| tops[*counter].push(*vote));
         for top in &mut tops {
             top[1..].sort_unstable_by_key(|vote| Reverse(*vote));
@@ -69,21 +77,21 @@ impl Compound {
     }
 
     /// The longest last; `None` where they are too many.
-    fn chains(&self) -> Option<Vec<Chain>> {
+    fn dominance_chains(&self) -> Option<Vec<DominanceChain>> {
         let covers = |one: usize, other: usize| {
             self.votes[other].iter().all(|less| self.votes[one].iter().any(|more| more.0 == less.0 && more.1 >= less.1))
         };
         let mut players: Vec<usize> = (0..self.votes.len()).collect();
         players.sort_by_key(|player| Reverse(&self.votes[*player]));
-        let mut chains: Vec<Chain> = Vec::new();
+        let mut chains: Vec<DominanceChain> = Vec::new();
         for player in players {
-            let fits = |chain: &Chain| chain.players.last().is_some_and(|last| covers(*last, player));
+            let fits = |chain: &DominanceChain| chain.players.last().is_some_and(|last| covers(*last, player));
             let at = chains.iter().position(fits).or((chains.len() < MAX_CHAINS).then_some(chains.len()))?;
             if at == chains.len() {
-                chains.push(Chain { players: Vec::new(), tallies: vec![self.tally([])] });
+                chains.push(DominanceChain { players: Vec::new(), tallies: vec![self.tally_players([])] });
             }
-            let Chain { players, tallies } = &mut chains[at];
-            tallies.push(add_tallies(&tallies[players.len()], &self.tally([player])));
+            let DominanceChain { players, tallies } = &mut chains[at];
+            tallies.push(add_tallies(&tallies[players.len()], &self.tally_players([player])));
             players.push(player);
         }
         chains.sort_by_key(|chain| chain.players.len());
@@ -91,7 +99,7 @@ impl Compound {
     }
 }
 
-struct Chain {
+struct DominanceChain {
     players: Vec<usize>,
     /// Of the first so many, from none to all.
     tallies: Vec<Vec<Side>>,
@@ -99,44 +107,44 @@ struct Chain {
 
 struct BranchAndBound<'g> {
     game: &'g Compound,
-    acts: Acts,
-    tops: Vec<Vec<Side>>,
+    coalition_goal: Acts,
+    max_contributions: Vec<Vec<Side>>,
     /// From each chain so far.
-    taken: Vec<&'g [usize]>,
-    best: Vec<usize>,
+    chosen_players: Vec<&'g [usize]>,
+    best_coalition: Vec<usize>,
     branches: u32,
 }
 
 impl<'g> BranchAndBound<'g> {
     /// Looks for a smaller coalition that adds to a tally from these chains, which hold `left`. False where it gave up.
-    fn branch(&mut self, chains: &'g [Chain], tally: &[Side], left: &[Side]) -> bool {
-        let Some((Chain { players, tallies }, later)) = chains.split_first() else {
-            self.best = self.taken.concat();
+    fn branch(&mut self, chains: &'g [DominanceChain], tally: &[Side], left: &[Side]) -> bool {
+        let Some((DominanceChain { players, tallies }, later)) = chains.split_first() else {
+            self.best_coalition = self.chosen_players.concat();
             return true;
         };
         let left = subtract_tallies(left, &tallies[players.len()]);
-        let so_far: usize = self.taken.iter().map(|some| some.len()).sum();
+        let so_far: usize = self.chosen_players.iter().map(|some| some.len()).sum();
         let needed =
             least(players.len() as u64, |n| self.may_succeed(&add_tallies(tally, &tallies[n as usize]), &left, usize::MAX));
         for n in needed as usize..=players.len() {
-            let Some(room) = self.best.len().checked_sub(so_far + n + 1) else { break };
+            let Some(room) = self.best_coalition.len().checked_sub(so_far + n + 1) else { break };
             let tally = add_tallies(tally, &tallies[n]);
             self.branches += 1;
-            self.taken.push(&players[..n]);
+            self.chosen_players.push(&players[..n]);
             if self.branches > MAX_BRANCHES || self.may_succeed(&tally, &left, room) && !self.branch(later, &tally, &left) {
                 return false;
             }
-            self.taken.pop();
+            self.chosen_players.pop();
         }
         true
     }
 
     /// Whether a tally would do with so many more of those who are left, if they were the strongest in every stage at once.
     fn may_succeed(&self, tally: &[Side], left: &[Side], more: usize) -> bool {
-        let most = self.tops.iter().zip(left).map(|(top, left)| {
+        let most = self.max_contributions.iter().zip(left).map(|(top, left)| {
             let top = top[more.min(top.len() - 1)];
             Side { seats: top.seats.min(left.seats), weight: top.weight.min(left.weight) }
         });
-        self.game.succeeds(self.acts, &add_tallies(tally, &most.collect::<Vec<Side>>()))
+        self.game.is_sure_to_succeed(self.coalition_goal, &add_tallies(tally, &most.collect::<Vec<Side>>()))
     }
 }

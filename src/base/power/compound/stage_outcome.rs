@@ -38,10 +38,10 @@ pub(super) enum PanelDraw {
     Best,
 }
 
-const UNEQUAL_SEATS: &str = "the seats are not alike, so that it depends on who comes to sit on them";
+const UNEQUAL_SEATS_TEXT: &str = "the seats are not alike, so that it depends on who comes to sit on them";
 
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct Hurdle {
+pub(super) struct GameStage {
     stage: Stage,
     seating: Seating,
     /// Its part of a tally.
@@ -54,21 +54,21 @@ pub(super) struct Hurdle {
     pub endings: Vec<Option<Ending>>,
 }
 
-impl Hurdle {
+impl GameStage {
     /// Its counters begin at `first`; what each party adds to them is noted in `votes`.
     pub fn new(
         stage: &Stage,
         assembly: &Assembly,
         first: usize,
         votes: &mut BTreeMap<PartyId, TallyContribution>,
-    ) -> Result<Hurdle, &'static str> {
+    ) -> Result<GameStage, &'static str> {
         let waits = stage.mechanism.asks() == Asks::Nothing;
         let counts_groups = !waits && stage.mechanism.play()? != Play::Seats;
         let seats = if waits { &[][..] } else { &assembly.seats };
         let counter = |seat: &Seat| if counts_groups { seat.group } else { 0 };
         let mut electorate = vec![Side::default(); seats.iter().map(|(_, seat)| counter(seat) + 1).max().unwrap_or(1)];
         seats.iter().for_each(|(_, seat)| electorate[counter(seat)].add(seat.weight));
-        let mut hurdle = Hurdle {
+        let mut hurdle = GameStage {
             stage: stage.clone(),
             seating: if seats.is_empty() { Seating::Own } else { assembly.seating.clone() },
             counters: first..first + electorate.len(),
@@ -81,13 +81,13 @@ impl Hurdle {
         let places = match &hurdle.seating {
             Seating::Own => None,
             Seating::Panel(size) => Some(*size),
-            Seating::Election(election, _) if stage.mechanism.is_alone() && election.seats > 1 => return Err(UNEQUAL_SEATS),
+            Seating::Election(election, _) if stage.mechanism.is_alone() && election.seats > 1 => return Err(UNEQUAL_SEATS_TEXT),
             Seating::Election(election, _) => Some(election.seats),
         };
         if let Some(places) = places {
             let each = seats[0].1.weight;
             if hurdle.electorate.len() > 1 || by_weight && seats.iter().any(|(_, seat)| seat.weight != each) {
-                return Err(UNEQUAL_SEATS);
+                return Err(UNEQUAL_SEATS_TEXT);
             }
             hurdle.electorate[0] = Side { seats: places, weight: Weight(each.0.saturating_mul(places.into())) };
             (by_heads, by_weight) = (true, false);
@@ -105,7 +105,7 @@ impl Hurdle {
         let all = sum_sides(&hurdle.electorate);
         let steps = if by_weight && !is_even { all.weight.0 } else { all.seats.into() };
         hurdle.endings =
-            ending_breakpoints(steps, |step| hurdle.ending_with(step, steps)).into_iter().map(|(_, ending)| ending).collect();
+            ending_breakpoints(steps, |step| hurdle.ending_at_share(step, steps)).into_iter().map(|(_, ending)| ending).collect();
         Ok(hurdle)
     }
 
@@ -121,7 +121,7 @@ impl Hurdle {
         let (fewest, most) = (size.saturating_sub(self.n_players - heads), heads.min(*size));
         let ways = |drawn: u32| ln_choose(heads, drawn) + ln_choose(self.n_players - heads, size - drawn);
         let (floor, panels) = (best(self.ending(tally, PanelDraw::Worst)), ln_choose(self.n_players, *size));
-        let gain = |drawn: u32| best(self.ending_with(drawn.into(), (*size).into())) - floor;
+        let gain = |drawn: u32| best(self.ending_at_share(drawn.into(), (*size).into())) - floor;
         (floor + (fewest + 1..=most).map(|drawn| gain(drawn) * math::exp(ways(drawn) - panels)).sum::<f64>()).min(1.0)
     }
 
@@ -135,7 +135,7 @@ impl Hurdle {
             Seating::Panel(size) => (size.saturating_sub(others), *size),
             Seating::Election(election, _) => (election.seats_won(heads, others), election.seats),
         };
-        self.ending_with(seats.into(), of.into())
+        self.ending_at_share(seats.into(), of.into())
     }
 
     /// About how often the rule is asked for one chance.
@@ -144,7 +144,7 @@ impl Hurdle {
     }
 
     /// With this share of the seats and of the weight in favour, rounded down.
-    fn ending_with(&self, part: u64, whole: u64) -> Option<Ending> {
+    fn ending_at_share(&self, part: u64, whole: u64) -> Option<Ending> {
         let share = |all: u64| (u128::from(all) * u128::from(part) / u128::from(whole.max(1))) as u64;
         let side = |all: &Side| Side { seats: share(all.seats.into()) as u32, weight: Weight(share(all.weight.0)) };
         self.ending_for_support(&self.electorate.iter().map(side).collect::<Vec<Side>>())

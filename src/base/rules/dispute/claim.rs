@@ -13,7 +13,7 @@
 //! A blocked claim may escalate to an oracle or a jury. The bonds are then held until its ruling.
 
 use super::bonds::{self, Answer};
-use crate::rules::resolve::nothing;
+use crate::rules::resolve::zero_percent;
 use crate::rules::{Article, Draft, Facts, Opening, Play, Resolve, Rule, Tempo, Verdict};
 use crate::text::{Prose, exact_part};
 use crate::units::{Money, Ratio, Ticks};
@@ -50,7 +50,7 @@ pub struct Dispute<T = Ticks> {
     pub answers: Answers,
     /// Share of a bond that is kept as a fee, 0 to 1: of one bond in a dispute, and with `doubling` of every bond but the last.
     /// Default: 0.
-    #[serde(default = "nothing")]
+    #[serde(default = "zero_percent")]
     pub fee: Ratio,
     /// Answers that the fullest purse can pay for: a bound on how long it takes.
     #[serde(skip)]

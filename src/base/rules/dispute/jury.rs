@@ -24,7 +24,7 @@ pub struct Jury<T: Default = Ticks> {
     /// How long a round takes at most, above 0.
     pub period: T,
     /// Jurors of the first round, from 1. Default: 3.
-    #[serde(default = "three")]
+    #[serde(default = "default_juror_count")]
     pub jurors: u32,
     /// Maximum number of appeals, from 0. Default: 0.
     #[serde(default)]
@@ -40,7 +40,7 @@ pub struct Jury<T: Default = Ticks> {
     pub stake: Money,
 }
 
-fn three() -> u32 {
+fn default_juror_count() -> u32 {
     3
 }
 

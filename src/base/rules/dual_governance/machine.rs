@@ -29,19 +29,19 @@ pub enum State {
 pub struct Machine {
     config: Config,
     state: State,
-    entered: u64,
-    activated: u64,
-    reactivated: u64,
+    entered_at: u64,
+    activated_at: u64,
+    reactivated_at: u64,
     round: u64,
 }
 
 impl Machine {
     /// Rounds are counted up to here.
-    const MAX_ROUNDS: u64 = 255;
+    const MAX_RAGE_QUIT_ROUNDS: u64 = 255;
 
     /// In the normal state.
     pub fn new(config: Config) -> Machine {
-        Machine { config, state: State::Normal, entered: 0, activated: 0, reactivated: 0, round: 0 }
+        Machine { config, state: State::Normal, entered_at: 0, activated_at: 0, reactivated_at: 0, round: 0 }
     }
 
     /// Where it stands.
@@ -71,7 +71,7 @@ impl Machine {
     pub fn may_schedule(&self, submitted: u64) -> bool {
         match self.state {
             State::Normal => true,
-            State::VetoCooldown => submitted <= self.activated,
+            State::VetoCooldown => submitted <= self.activated_at,
             State::VetoSignalling | State::VetoSignallingDeactivation | State::RageQuit => false,
         }
     }
@@ -81,35 +81,35 @@ impl Machine {
     /// * `support`: share of all stake in the escrow that protests now, in 10^-18.
     /// * `all_out`: whether the rage quit that is under way is finished.
     pub fn step(&mut self, now: u64, support: u64, all_out: bool) {
-        let next = self.next(now, support, all_out);
+        let next = self.next_state(now, support, all_out);
         if next == self.state {
             return;
         }
         match next {
             State::Normal | State::VetoCooldown => self.round = 0,
-            State::VetoSignalling if self.state == State::VetoSignallingDeactivation => self.reactivated = now,
-            State::VetoSignalling => self.activated = now,
-            State::RageQuit => self.round = (self.round + 1).min(Self::MAX_ROUNDS),
+            State::VetoSignalling if self.state == State::VetoSignallingDeactivation => self.reactivated_at = now,
+            State::VetoSignalling => self.activated_at = now,
+            State::RageQuit => self.round = (self.round + 1).min(Self::MAX_RAGE_QUIT_ROUNDS),
             State::VetoSignallingDeactivation => {}
         }
-        (self.state, self.entered) = (next, now);
+        (self.state, self.entered_at) = (next, now);
     }
 
-    fn next(&self, now: u64, support: u64, all_out: bool) -> State {
+    fn next_state(&self, now: u64, support: u64, all_out: bool) -> State {
         let config = &self.config;
         let over = |since: u64, length: u64| now > since.saturating_add(length);
         let protested = if support >= config.first_seal { Some(State::VetoSignalling) } else { None };
-        let waited = over(self.activated, config.timelock(support));
+        let waited = over(self.activated_at, config.timelock(support));
         let enough = support >= config.second_seal;
         match self.state {
             State::Normal => protested.unwrap_or(State::Normal),
             State::VetoSignalling | State::VetoSignallingDeactivation if !waited => State::VetoSignalling,
             State::VetoSignalling | State::VetoSignallingDeactivation if enough => State::RageQuit,
-            State::VetoSignalling if over(self.activated.max(self.reactivated), config.min_active) => {
+            State::VetoSignalling if over(self.activated_at.max(self.reactivated_at), config.min_active) => {
                 State::VetoSignallingDeactivation
             }
-            State::VetoSignallingDeactivation if over(self.entered, config.deactivation) => State::VetoCooldown,
-            State::VetoCooldown if over(self.entered, config.cooldown) => protested.unwrap_or(State::Normal),
+            State::VetoSignallingDeactivation if over(self.entered_at, config.deactivation) => State::VetoCooldown,
+            State::VetoCooldown if over(self.entered_at, config.cooldown) => protested.unwrap_or(State::Normal),
             State::RageQuit if all_out => protested.unwrap_or(State::VetoCooldown),
             stays => stays,
         }

@@ -16,28 +16,28 @@ pub fn greedy(budget: Money, table: &mut Table) {
 /// abstention, 0 against. What nobody scored does not pass.
 pub fn best_scores(budget: Money, least: Ratio, table: &mut Table) {
     let enough = |count: &Count| {
-        let (points, ballots) = score(count);
+        let (points, ballots) = score_fraction(count);
         ballots > 0 && points * u128::from(least.den) >= ballots * u128::from(least.num)
     };
     best_first(budget, table, enough, |one, other| {
-        let ((p, n), (q, m)) = (score(one), score(other));
+        let ((p, n), (q, m)) = (score_fraction(one), score_fraction(other));
         (q * n).cmp(&(p * m))
     });
 }
 
 /// Half points, and how many there could be.
-fn score(count: &Count) -> (u128, u128) {
+fn score_fraction(count: &Count) -> (u128, u128) {
     let (yes, abstain, cast) = (count.yes.weight.0, count.abstain.weight.0, count.cast().weight.0);
     (2 * u128::from(yes) + u128::from(abstain), 2 * u128::from(cast))
 }
 
 fn best_first(budget: Money, table: &mut Table, enough: impl Fn(&Count) -> bool, better: impl Fn(&Count, &Count) -> Ordering) {
-    let Table { requests, passes, order, .. } = table;
-    order.clear();
-    order.extend((0_u32..).zip(requests.iter()).filter(|(_, request)| enough(&request.count)).map(|(at, _)| at));
-    order.sort_unstable_by(|a, b| better(&requests[*a as usize].count, &requests[*b as usize].count).then(a.cmp(b)));
+    let Table { requests, passes, sorted_indices, .. } = table;
+    sorted_indices.clear();
+    sorted_indices.extend((0_u32..).zip(requests.iter()).filter(|(_, request)| enough(&request.count)).map(|(at, _)| at));
+    sorted_indices.sort_unstable_by(|a, b| better(&requests[*a as usize].count, &requests[*b as usize].count).then(a.cmp(b)));
     let mut left = budget;
-    for at in order.iter().map(|at| *at as usize) {
+    for at in sorted_indices.iter().map(|at| *at as usize) {
         if requests[at].cost <= left {
             left -= requests[at].cost;
             passes[at] = true;

@@ -1,21 +1,21 @@
 //! The method of equal shares: each voter has a part of the budget, and a proposal's supporters pay for it together.
 
-use super::super::wide_product::Wide;
+use super::super::wide_product::Uint320;
 use super::Table;
 use crate::units::Money;
 
 /// What a proposal takes from each of its supporters: `rest / weight` for each unit of weight, of those who have as much.
 #[derive(Clone, Copy, Debug)]
 struct Price {
-    rest: u64,
-    weight: u64,
-    cost: u64,
+    remaining_cost: u64,
+    paying_weight: u64,
+    total_cost: u64,
 }
 
 impl Price {
     /// Whether it takes less for what it gives: satisfaction is counted in money.
     fn is_cheaper_than(&self, other: &Price) -> bool {
-        let takes = |one: &Price, other: &Price| Wide::product([one.rest, other.weight, other.cost]);
+        let takes = |one: &Price, other: &Price| Uint320::product([one.remaining_cost, other.paying_weight, other.total_cost]);
         takes(self, other) < takes(other, self)
     }
 }
@@ -29,30 +29,30 @@ impl Price {
 /// Peters, Pierczynski and Skowron, "Proportional Participatory Budgeting with Additive Utilities" (2021), utilities in money.
 /// Payments are whole units here: of the supporters of one thing some may pay one unit more than others.
 pub fn share_out(budget: Money, table: &mut Table) {
-    fill_purses(budget, table);
-    while let Some(at) = cheapest(table) {
+    allot_voter_budgets(budget, table);
+    while let Some(at) = cheapest_proposal(table) {
         table.passes[at] = true;
-        pay(table, at);
+        charge_supporters(table, at);
     }
 }
 
-fn fill_purses(budget: Money, table: &mut Table) {
+fn allot_voter_budgets(budget: Money, table: &mut Table) {
     let n = table.requests.len().max(1);
     let weight_of = |row: &[u64]| row.iter().copied().max().unwrap_or(0);
-    let Table { approvals, purses, .. } = table;
-    purses.clear();
+    let Table { approvals, voter_budgets, .. } = table;
+    voter_budgets.clear();
     let whole: u128 = approvals.chunks_exact(n).map(|row| u128::from(weight_of(row))).sum();
-    purses.extend(approvals.chunks_exact(n).map(|row| {
+    voter_budgets.extend(approvals.chunks_exact(n).map(|row| {
         let part = u128::from(budget.0) * u128::from(weight_of(row)) / whole.max(1);
         u64::try_from(part).unwrap_or(budget.0)
     }));
 }
 
-fn cheapest(table: &mut Table) -> Option<usize> {
+fn cheapest_proposal(table: &mut Table) -> Option<usize> {
     let mut best: Option<(usize, Price)> = None;
     for at in 0..table.requests.len() {
         if !table.passes[at]
-            && let Some(price) = price(table, at)
+            && let Some(price) = proposal_price(table, at)
             && best.is_none_or(|(_, best)| price.is_cheaper_than(&best))
         {
             best = Some((at, price));
@@ -62,31 +62,31 @@ fn cheapest(table: &mut Table) -> Option<usize> {
 }
 
 /// What a proposal would take; `None` if its supporters cannot pay for it.
-fn price(table: &mut Table, at: usize) -> Option<Price> {
+fn proposal_price(table: &mut Table, at: usize) -> Option<Price> {
     let n = table.requests.len();
-    let cost = table.requests[at].cost.0;
-    let (mut rest, mut all) = (cost, line_up(table, at)?);
-    for voter in table.order.iter().map(|voter| *voter as usize) {
-        let (purse, weight) = (table.purses[voter], table.approvals[voter * n + at]);
-        if u128::from(purse) * u128::from(all) >= u128::from(rest) * u128::from(weight) {
-            return Some(Price { rest, weight: all, cost });
+    let total_cost = table.requests[at].cost.0;
+    let (mut remaining_cost, mut all) = (total_cost, sort_supporters(table, at)?);
+    for voter in table.sorted_indices.iter().map(|voter| *voter as usize) {
+        let (purse, weight) = (table.voter_budgets[voter], table.approvals[voter * n + at]);
+        if u128::from(purse) * u128::from(all) >= u128::from(remaining_cost) * u128::from(weight) {
+            return Some(Price { remaining_cost, paying_weight: all, total_cost });
         }
-        rest -= purse;
+        remaining_cost -= purse;
         all -= weight;
     }
     None
 }
 
 /// Takes the cost from the supporters, who can pay for it.
-fn pay(table: &mut Table, at: usize) {
+fn charge_supporters(table: &mut Table, at: usize) {
     let n = table.requests.len();
-    let Some(mut all) = line_up(table, at) else { return };
+    let Some(mut all) = sort_supporters(table, at) else { return };
     let mut rest = table.requests[at].cost.0;
-    for voter in table.order.iter().map(|voter| *voter as usize) {
+    for voter in table.sorted_indices.iter().map(|voter| *voter as usize) {
         let weight = table.approvals[voter * n + at];
         let part = u128::from(rest) * u128::from(weight) / u128::from(all);
-        let part = u64::try_from(part).unwrap_or(u64::MAX).min(table.purses[voter]);
-        table.purses[voter] -= part;
+        let part = u64::try_from(part).unwrap_or(u64::MAX).min(table.voter_budgets[voter]);
+        table.voter_budgets[voter] -= part;
         rest -= part;
         all -= weight;
     }
@@ -95,20 +95,20 @@ fn pay(table: &mut Table, at: usize) {
 
 /// Puts the supporters of a proposal in order, those with the smallest purse for their weight first, and says what they weigh
 /// together. `None` if they cannot pay for it, or there are none.
-fn line_up(table: &mut Table, at: usize) -> Option<u64> {
+fn sort_supporters(table: &mut Table, at: usize) -> Option<u64> {
     let n = table.requests.len();
-    let Table { requests, approvals, order, purses, .. } = table;
+    let Table { requests, approvals, sorted_indices, voter_budgets, .. } = table;
     let weight = |voter: u32| approvals[voter as usize * n + at];
-    let purse = |voter: u32| u128::from(purses[voter as usize]);
-    order.clear();
-    order.extend((0_u32..).zip(purses.iter()).map(|(voter, _)| voter).filter(|voter| weight(*voter) > 0));
-    let have: u128 = order.iter().map(|voter| purse(*voter)).sum();
-    if order.is_empty() || have < u128::from(requests[at].cost.0) {
+    let purse = |voter: u32| u128::from(voter_budgets[voter as usize]);
+    sorted_indices.clear();
+    sorted_indices.extend((0_u32..).zip(voter_budgets.iter()).map(|(voter, _)| voter).filter(|voter| weight(*voter) > 0));
+    let have: u128 = sorted_indices.iter().map(|voter| purse(*voter)).sum();
+    if sorted_indices.is_empty() || have < u128::from(requests[at].cost.0) {
         return None;
     }
     let less = |a: u32, b: u32| (purse(a) * u128::from(weight(b))).cmp(&(purse(b) * u128::from(weight(a))));
-    order.sort_unstable_by(|a, b| less(*a, *b).then(a.cmp(b)));
-    Some(order.iter().map(|voter| weight(*voter)).sum())
+    sorted_indices.sort_unstable_by(|a, b| less(*a, *b).then(a.cmp(b)));
+    Some(sorted_indices.iter().map(|voter| weight(*voter)).sum())
 }
 
 #[cfg(test)]
@@ -123,7 +123,7 @@ mod tests {
         let mut table = Table { passes: vec![false; costs.len()], requests, ..Table::default() };
         voters.iter().for_each(|row| table.add_voter(row.iter().copied()));
         share_out(Money(budget), &mut table);
-        (table.passes, table.purses.iter().sum())
+        (table.passes, table.voter_budgets.iter().sum())
     }
 
     #[test]

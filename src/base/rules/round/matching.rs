@@ -13,23 +13,23 @@ use crate::units::{Money, Ratio, Weight};
 /// See [`crate::theory::quadratic_funding`]. Funding is whole or none here: a proposal that falls short gets nothing.
 pub fn share_out(budget: Money, gives: Ratio, bound: Option<Money>, table: &mut Table) {
     let n = table.requests.len();
-    give(gives, table);
-    let Table { requests, passes, gifts, matching, .. } = table;
-    let matches = matching.whole(gifts, n, bound.map(|bound| bound.0), budget.0);
+    collect_donations(gives, table);
+    let Table { requests, passes, donations, quadratic_matching, .. } = table;
+    let matches = quadratic_matching.whole(donations, n, bound.map(|bound| bound.0), budget.0);
     for (at, matched) in matches.iter().enumerate() {
-        let given: u64 = gifts.iter().skip(at).step_by(n).sum();
+        let given: u64 = donations.iter().skip(at).step_by(n).sum();
         passes[at] = given > 0 && given.saturating_add(*matched) >= requests[at].cost.0;
     }
 }
 
 /// Gifts in minor units of money, a row for each voter.
-fn give(gives: Ratio, table: &mut Table) {
-    let Table { requests, approvals, gifts, .. } = table;
-    gifts.clear();
+fn collect_donations(gives: Ratio, table: &mut Table) {
+    let Table { requests, approvals, donations, .. } = table;
+    donations.clear();
     for row in approvals.chunks_exact(requests.len().max(1)) {
         let n_approved = row.iter().filter(|weight| **weight > 0).count() as u64;
         let gift = |weight: &u64| gives.floor_of(*weight) / (Weight::ONE.0 / Money::MAJOR) / n_approved.max(1);
-        gifts.extend(row.iter().map(gift));
+        donations.extend(row.iter().map(gift));
     }
 }
 

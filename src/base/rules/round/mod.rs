@@ -122,7 +122,7 @@ impl Sharing {
         }
     }
 
-    fn provisions(self, money: &dyn Fn(Money) -> String) -> Prose {
+    fn describe_rules(self, money: &dyn Fn(Money) -> String) -> Prose {
         let first = |best: &str| format!("{best} pass first, as far as the money goes; a tie goes to the older");
         let matching = |gives: Factor| {
             Prose::of(format!("on top of that, members direct gifts from the common money, {gives} for each vote that they have"))
@@ -165,10 +165,10 @@ pub struct Table {
     pub approvals: Vec<u64>,
     /// By proposal: whether it passes.
     pub passes: Vec<bool>,
-    order: Vec<u32>,
-    purses: Vec<u64>,
-    gifts: Vec<u64>,
-    matching: Matching,
+    sorted_indices: Vec<u32>,
+    voter_budgets: Vec<u64>,
+    donations: Vec<u64>,
+    quadratic_matching: Matching,
 }
 
 impl Table {
@@ -191,21 +191,21 @@ impl Table {
 }
 
 /// Why there is no game of proposals that wait for the same day.
-pub(super) const TOGETHER: &str = "it is decided together with others";
+pub(super) const NO_GAME_REASON: &str = "it is decided together with others";
 
 /// The end of the round under way at a moment, of rounds of this length.
-pub(super) fn end_of(every: Ticks, opened: Tick) -> Tick {
+pub(super) fn round_end(every: Ticks, opened: Tick) -> Tick {
     let every = every.0.max(1);
     (opened.0 / every + 1).checked_mul(every).map_or(Tick::NEVER, Tick)
 }
 
 /// What comes on the last day of a round is decided the next morning. Nobody blocks it.
-pub(super) fn tempo(every: Ticks) -> Tempo {
+pub(super) fn round_timing(every: Ticks) -> Tempo {
     Tempo::of([Some(Ticks(1)), None, Some(Ticks(1))], Some(every))
 }
 
 /// What a round has said of a proposal; nothing before it ends.
-pub(super) fn told(chosen: Option<bool>) -> Verdict {
+pub(super) fn round_verdict(chosen: Option<bool>) -> Verdict {
     match chosen {
         None => Verdict::Open,
         Some(true) => Verdict::Pass,
@@ -233,7 +233,7 @@ impl Round {
 impl Rule for Round {
     /// Nothing before the round ends.
     fn verdict(&self, facts: &Facts) -> Verdict {
-        told(facts.setting.chosen)
+        round_verdict(facts.setting.chosen)
     }
 
     fn weighting(&self) -> Weighting {
@@ -257,7 +257,7 @@ impl Rule for Round {
     }
 
     fn ends(&self, opened: Tick) -> Tick {
-        end_of(self.every, opened)
+        round_end(self.every, opened)
     }
 
     fn announced(&self, opening: &Opening) -> String {
@@ -285,12 +285,12 @@ impl Rule for Round {
         let Article { what, who, meeting, time, money, .. } = article;
         Prose::of(format!("{what} goes to {who}{meeting}"))
             .and(format!("every {} they share out up to {} among the proposals that wait", time(self.every), money(self.budget)))
-            .then(self.by.provisions(money))
+            .then(self.by.describe_rules(money))
             .and("a proposal gets all that it asks for, or it lapses")
     }
 
     fn tempo(&self, _at_meeting: bool) -> Tempo {
-        tempo(self.every)
+        round_timing(self.every)
     }
 
     fn outcomes(&self) -> [&'static str; 3] {
@@ -302,7 +302,7 @@ impl Rule for Round {
     }
 
     fn play(&self) -> Result<Play, &'static str> {
-        Err(TOGETHER)
+        Err(NO_GAME_REASON)
     }
 }
 

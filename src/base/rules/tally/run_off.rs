@@ -24,12 +24,12 @@ pub fn run_off<'b>(
     votes: &mut [u128],
 ) {
     loop {
-        count_first(ballots.clone(), dropped, votes);
+        count_first_choices(ballots.clone(), dropped, votes);
         let all = votes.iter().copied().fold(0, u128::saturating_add);
         if standing.len() < 2 || votes.iter().any(|votes| *votes > all / 2) {
             return;
         }
-        sort(standing, votes);
+        sort_by_votes(standing, votes);
         // Whoever is first on no ballot leaves none to be counted anew.
         while let Some(last) = standing.pop() {
             dropped[last] = true;
@@ -41,7 +41,7 @@ pub fn run_off<'b>(
 }
 
 /// Counts every ballot for the first of its choices that is not out.
-pub(super) fn count_first<'b>(ballots: impl Iterator<Item = (&'b [usize], u128)>, dropped: &[bool], votes: &mut [u128]) {
+pub(super) fn count_first_choices<'b>(ballots: impl Iterator<Item = (&'b [usize], u128)>, dropped: &[bool], votes: &mut [u128]) {
     votes.fill(0);
     for (choices, power) in ballots {
         if let Some(first) = choices.iter().find(|choice| !dropped[**choice - 1]) {
@@ -51,7 +51,7 @@ pub(super) fn count_first<'b>(ballots: impl Iterator<Item = (&'b [usize], u128)>
 }
 
 /// Puts those with the most votes first. Equals keep their order, which is that of the round before.
-fn sort(standing: &mut [usize], votes: &[u128]) {
+fn sort_by_votes(standing: &mut [usize], votes: &[u128]) {
     for at in 1..standing.len() {
         let own = votes[standing[at]];
         let place = standing[..at].partition_point(|other| votes[*other] >= own);

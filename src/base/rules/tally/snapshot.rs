@@ -1,6 +1,6 @@
 //! Approval and ranked choice as Snapshot counts them.
 
-use super::run_off::count_first;
+use super::run_off::count_first_choices;
 
 /// Adds the power of each ballot to every choice that it names.
 ///
@@ -27,7 +27,7 @@ pub fn add_up<'b>(ballots: impl Iterator<Item = (&'b [usize], u128)>, votes: &mu
 /// As [`add_up`], `src/voting/rankedChoice.ts`.
 pub fn last_round<'b>(ballots: impl Iterator<Item = (&'b [usize], u128)> + Clone, dropped: &mut [bool], votes: &mut [u128]) {
     loop {
-        count_first(ballots.clone(), dropped, votes);
+        count_first_choices(ballots.clone(), dropped, votes);
         let taking_part = || votes.iter().enumerate().filter(|(_, votes)| **votes > 0);
         let all = votes.iter().copied().fold(0, u128::saturating_add);
         let top = votes.iter().copied().max().unwrap_or(0);

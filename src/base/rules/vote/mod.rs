@@ -71,13 +71,13 @@ pub struct Vote<T: Default + PartialEq = Ticks> {
     pub approval: Option<Ratio>,
     /// When the vote may end before its period is over. Only final ballots count, not delegated votes or ballots that can be
     /// replaced. Default: `never`.
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub early: Early,
     /// When the vote is extended beyond its period. Default: `never`.
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub late: Late<T>,
     /// Whether a ballot may be replaced before the vote ends. Default: `keep`.
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub ballots: Ballots,
     /// How delegates vote for members who do not vote themselves. Absent: no delegation.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -96,7 +96,7 @@ pub struct Vote<T: Default + PartialEq = Ticks> {
 }
 
 /// Whether something is its default, and not written out.
-fn is_usual<T: Default + PartialEq>(value: &T) -> bool {
+fn is_default<T: Default + PartialEq>(value: &T) -> bool {
     *value == T::default()
 }
 
@@ -136,27 +136,27 @@ impl Vote {
     }
 
     /// Returns the verdict if the vote ended now.
-    pub(super) fn result(&self, facts: &Facts) -> Verdict {
-        self.result_under(self.quorum, self.majority, facts)
+    pub(super) fn current_verdict(&self, facts: &Facts) -> Verdict {
+        self.verdict_with_thresholds(self.quorum, self.majority, facts)
     }
 
     /// Returns the verdict if the vote ended now, with this quorum and majority in place of its own.
-    pub(super) fn result_under(&self, quorum: Quorum, majority: Majority, facts: &Facts) -> Verdict {
+    pub(super) fn verdict_with_thresholds(&self, quorum: Quorum, majority: Majority, facts: &Facts) -> Verdict {
         if !quorum.is_met(self.rounding, facts) {
             return Verdict::Lapse;
         }
-        match self.carries_under(majority, facts) {
+        match self.passes_with_majority(majority, facts) {
             Some(true) => Verdict::Pass,
             Some(false) => Verdict::Block,
             None => Verdict::Lapse,
         }
     }
 
-    pub(super) fn carries(&self, facts: &Facts) -> Option<bool> {
-        self.carries_under(self.majority, facts)
+    pub(super) fn passes_on_tally(&self, facts: &Facts) -> Option<bool> {
+        self.passes_with_majority(self.majority, facts)
     }
 
-    fn carries_under(&self, majority: Majority, facts: &Facts) -> Option<bool> {
+    fn passes_with_majority(&self, majority: Majority, facts: &Facts) -> Option<bool> {
         let is_vetoed = self.veto.is_some_and(|veto| veto.is_met(facts));
         majority.carries(&facts.count, facts.electorate.weight).map(|carries| carries && self.is_approved(facts) && !is_vetoed)
     }
@@ -177,7 +177,7 @@ impl Rule for Vote {
             return confirmation.verdict(facts);
         }
         let over = facts.tabled || self.wakes_after(facts.memory).is_some_and(|period| facts.elapsed >= period);
-        if over { self.result(facts) } else { self.effective_early().verdict(self, facts) }
+        if over { self.current_verdict(facts) } else { self.effective_early().verdict(self, facts) }
     }
 
     /// Its length so far: what extends it is in the memory.
@@ -217,7 +217,7 @@ impl Rule for Vote {
                 Some(Memory { held, since: before.since.or(if held { now } else { None }), ..before })
             }
             Late::ObjectionOnly { last, .. } => {
-                let held = self.has_quorum(facts) && self.carries(facts) == Some(true);
+                let held = self.has_quorum(facts) && self.passes_on_tally(facts) == Some(true);
                 let late = facts.elapsed < period && facts.elapsed + last >= period;
                 Some(Memory { held, since: before.since.or(if held && !before.held && late { now } else { None }), ..before })
             }
@@ -250,7 +250,7 @@ impl Rule for Vote {
 
     fn is_locked(&self, electorate: Side, _groups: &[super::GroupFacts]) -> bool {
         let unanimous = Facts { count: Count { yes: electorate, ..Count::default() }, ..Facts::all_spoken(electorate) };
-        self.quorum.counted() != QuorumBase::No && self.result(&unanimous) != Verdict::Pass
+        self.quorum.counted() != QuorumBase::No && self.current_verdict(&unanimous) != Verdict::Pass
     }
 
     fn in_votes(&mut self) -> Option<(&'static str, Option<&mut Weight>)> {
@@ -338,7 +338,7 @@ impl Rule for Vote {
             ("majority", majority),
             ("approval", approval),
             ("early", early),
-            ("veto", self.veto.map(Veto::share)),
+            ("veto", self.veto.map(Veto::threshold_share)),
         ];
         all.into_iter().filter_map(|(key, share)| share.map(|(share, reach)| (key, share, reach))).collect()
     }

@@ -9,18 +9,18 @@ use crate::units::{Ratio, Weight};
 
 /// Finds a quorum or majority that even a unanimous vote cannot meet.
 pub fn find_unreachable(vote: &Vote, electors: &Electors) -> Vec<Defect> {
-    const UNREACHABLE_QUORUM: &str = "this quorum asks for more votes than all have together: nothing can pass";
+    const UNREACHABLE_QUORUM_TEXT: &str = "this quorum asks for more votes than all have together: nothing can pass";
     const LOWER_QUORUM_HINT: &str = "ask for less, or for a share: `quorum = { participation = \"20%\" }`";
     let mut found = Vec::new();
     let amount = if let Quorum::ForWeight(votes) | Quorum::ParticipationWeight(votes) = vote.quorum { Some(votes) } else { None };
     if amount.is_some_and(|votes| electors.votes.is_some_and(|all| all < votes)) {
-        found.push(Defect::new(Flaw::UnmetQuorum, "quorum", UNREACHABLE_QUORUM, LOWER_QUORUM_HINT));
+        found.push(Defect::new(Flaw::UnmetQuorum, "quorum", UNREACHABLE_QUORUM_TEXT, LOWER_QUORUM_HINT));
     }
     let Some(seats) = electors.seats.filter(|seats| *seats > 0) else { return found };
     let all = Side { seats, weight: Weight(u64::from(seats) * Weight::ONE.0) };
     let facts = Facts { count: Count { yes: all, ..Count::default() }, ..Facts::all_spoken(all) };
     if amount.is_none() && vote.quorum.counted() != QuorumBase::No && !vote.has_quorum(&facts) {
-        found.push(Defect::new(Flaw::UnmetQuorum, "quorum", UNREACHABLE_QUORUM, LOWER_QUORUM_HINT));
+        found.push(Defect::new(Flaw::UnmetQuorum, "quorum", UNREACHABLE_QUORUM_TEXT, LOWER_QUORUM_HINT));
     }
     if vote.majority.carries(&facts.count, all.weight) != Some(true) {
         let message = "this majority asks for more than everybody in favour: nothing can pass";
@@ -39,5 +39,5 @@ pub fn quorum_checks(vote: &Vote, facts: &Facts) -> Vec<QuorumCheck> {
     let is_of_all = vote.majority.gap(count, *electorate).among.is_none();
     let majority = is_of_all.then(|| in_favour("majority", carries, |_| "\"half\"".to_owned()));
     let approval = vote.approval.map(|_| in_favour("approval", vote.is_approved(facts), share_below));
-    [vote.quorum.hurdle(vote.rounding, facts), majority, approval].into_iter().flatten().collect()
+    [vote.quorum.quorum_check(vote.rounding, facts), majority, approval].into_iter().flatten().collect()
 }

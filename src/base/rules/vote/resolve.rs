@@ -41,7 +41,7 @@ impl Resolve for Vote {
             draft.at_least_one("delegation.hops", "hand", hops);
         }
         let late = late.resolved(period, quorum, draft);
-        let (confirm, falling) = confirmation::resolve(written, draft);
+        let (confirm, falling) = confirmation::resolve_confirmation(written, draft);
         let plain = Vote {
             body: written.body.clone(),
             ..Vote::plain(period.map(|period| draft.ticks("period", period)), quorum, majority)

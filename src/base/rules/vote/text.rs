@@ -11,7 +11,7 @@ use crate::text::{Prose, at_least, exact_part, part};
 /// Describes the vote in one sentence.
 pub fn article(vote: &Vote, article: &Article) -> String {
     let period = vote.period.map_or_else(|| article.meeting.to_owned(), |period| format!(" for {}", (article.time)(period)));
-    format!("{} vote{}{period}{}", article.who, article.on, needs(vote, article))
+    format!("{} vote{}{period}{}", article.who, article.on, describe_requirements(vote, article))
 }
 
 /// Describes every setting of the vote.
@@ -24,7 +24,7 @@ pub fn provisions(vote: &Vote, article: &Article) -> Prose {
         .and_any(vote.approval.map(|share| format!("besides, {} of all votes must be in favour", at_least(share, exact_part))))
         // How many must come to a meeting is its body's to say.
         .then((meeting.is_empty() || vote.quorum != Quorum::None).then(|| vote.quorum.provisions(vote.rounding, article.votes)))
-        .and_any(vote.veto.map(Veto::provision))
+        .and_any(vote.veto.map(Veto::describe_rule))
         .then(Confirmation::of(vote).map(|confirmation| confirmation.provisions(time)))
         .and_any(vote.effective_early().provision())
         .and_any(vote.late.provision(time))
@@ -34,7 +34,7 @@ pub fn provisions(vote: &Vote, article: &Article) -> Prose {
 }
 
 /// The majority, where it is not that of more yes than no, the quorum, and what it takes besides.
-fn needs(vote: &Vote, article: &Article) -> String {
+fn describe_requirements(vote: &Vote, article: &Article) -> String {
     let majority = vote.majority.told();
     let quorum = vote.quorum.told(majority.is_none(), article.votes);
     let approval = vote.approval.map(|share| format!("{} of all must say yes", at_least(share, part)));
@@ -45,7 +45,7 @@ fn needs(vote: &Vote, article: &Article) -> String {
     let late = if vote.late == Late::Never { "" } else { "; it may last longer" };
     let silent = if vote.delegation.is_some() { "; delegates vote for the silent" } else { "" };
     let again = if vote.ballots == Ballots::Replace { "; ballots may be changed until then" } else { "" };
-    let veto = vote.veto.map_or_else(String::new, |veto| format!("; {} of the ballots can veto it", veto.threshold()));
+    let veto = vote.veto.map_or_else(String::new, |veto| format!("; {} of the ballots can veto it", veto.describe_threshold()));
     let falling = if vote.falling.is_some() { "; the thresholds start higher" } else { "" };
     let confirm = vote.confirm.map_or_else(String::new, |time| format!("; it passes after leading for {}", (article.time)(time)));
     format!("{needs}{veto}{falling}{confirm}{early}{late}{again}{silent}")

@@ -1,23 +1,23 @@
 //! Sensitivity analysis of arbitrary designs: a grid, a Latin hypercube, Sobol' points, a table.
 
 use super::collinearity::groups;
-use super::input::{Input, columns};
+use super::input::{Input, design_matrix};
 use super::partial_correlation::Ranks;
 use super::pawn::{pawn, steps};
 use super::resample::{around, floors, middle, once, resampled, shuffled};
-use super::{BY_CHANCE, Cell, Estimate, How, Luck, Measure, ROWS, level};
+use super::{ALPHA_LEVEL, Cell, Estimate, How, Luck, Measure, ROWS, replicate_mean};
 use crate::stats::Crossing;
 
 /// Numbers and outcomes of the rows that have a value.
-fn with_value(outcomes: &[Cell]) -> (Vec<usize>, Vec<f64>) {
-    outcomes.iter().enumerate().filter_map(|(row, cell)| Some((row, level(cell)?))).unzip()
+fn non_missing_outcomes(outcomes: &[Cell]) -> (Vec<usize>, Vec<f64>) {
+    outcomes.iter().enumerate().filter_map(|(row, cell)| Some((row, replicate_mean(cell)?))).unzip()
 }
 
 /// Groups of inputs that move together where outcomes have a value, so that nobody can tell what each of them does: equal ones, and
 /// those of which others say all but a tenth, as numbers or by their ranks. The shape of the arguments is that of [`given`].
 pub fn together(inputs: &[Input], outcomes: &[Cell]) -> Vec<Vec<usize>> {
-    let (kept, _) = with_value(outcomes);
-    groups(&inputs.iter().map(|input| input.rows(&kept)).collect::<Vec<Input>>())
+    let (kept, _) = non_missing_outcomes(outcomes);
+    groups(&inputs.iter().map(|input| input.select_rows(&kept)).collect::<Vec<Input>>())
 }
 
 /// Given-data measures of each input.
@@ -35,12 +35,12 @@ pub fn together(inputs: &[Input], outcomes: &[Cell]) -> Vec<Vec<usize>> {
 /// of PAWN, so that its interval is made of the standard deviation of resamples; that of the correlation is made of their
 /// quantiles.
 pub fn given(inputs: &[Input], outcomes: &[Cell], crossing: &Crossing, luck: Luck) -> Vec<Estimate> {
-    let (kept, outcome) = with_value(outcomes);
+    let (kept, outcome) = non_missing_outcomes(outcomes);
     let order = steps(&outcome);
     if order.len() < 2 {
         return Vec::new();
     }
-    let inputs: Vec<Input> = inputs.iter().map(|input| input.rows(&kept)).collect();
+    let inputs: Vec<Input> = inputs.iter().map(|input| input.select_rows(&kept)).collect();
     let crossing = crossing.among(&kept);
     let mut found = pawn_estimates(&inputs, &order, &crossing, luck);
     found.extend(correlation_estimates(&inputs, &outcome, &crossing, luck));
@@ -48,11 +48,11 @@ pub fn given(inputs: &[Input], outcomes: &[Cell], crossing: &Crossing, luck: Luc
 }
 
 /// Part of all studies in which an input without influence stays below the floor of each of the two measures.
-const NOISE_FLOOR_QUANTILE: f64 = 1.0 - BY_CHANCE / 2.0;
+const NOISE_FLOOR_QUANTILE: f64 = 1.0 - ALPHA_LEVEL / 2.0;
 
 fn pawn_estimates(inputs: &[Input], order: &[Vec<usize>], crossing: &Crossing, luck: Luck) -> Vec<Estimate> {
     let n = order.iter().map(Vec::len).sum();
-    let slices: Vec<Vec<usize>> = inputs.iter().map(Input::slices).collect();
+    let slices: Vec<Vec<usize>> = inputs.iter().map(Input::slice_by_row).collect();
     let all = |weights: &[f64]| slices.iter().map(|slices| pawn(order, slices, weights)).collect::<Vec<Option<f64>>>();
     let spread = resampled(n, crossing, luck, all);
     let by_chance = shuffled(n, crossing, luck, |rows| {
@@ -71,7 +71,7 @@ fn pawn_estimates(inputs: &[Input], order: &[Vec<usize>], crossing: &Crossing, l
 }
 
 fn correlation_estimates(inputs: &[Input], outcome: &[f64], crossing: &Crossing, luck: Luck) -> Vec<Estimate> {
-    let (n, (owners, columns), groups) = (outcome.len(), columns(inputs), groups(inputs));
+    let (n, (owners, columns), groups) = (outcome.len(), design_matrix(inputs), groups(inputs));
     let group = |input: usize| groups.iter().find(|group| group.contains(&input));
     let along = |&input: &usize| {
         let moves = |other: usize| other != input && group(input).is_some_and(|group| group.contains(&other));

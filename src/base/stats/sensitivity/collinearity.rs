@@ -1,6 +1,6 @@
 //! Detects correlated inputs, whose effects cannot be separated.
 
-use super::input::{Input, columns};
+use super::input::{Input, design_matrix};
 use super::partial_correlation::ranks;
 use super::regression::{correlations, is_open, take_out};
 use super::resample::once;
@@ -14,7 +14,7 @@ const MIN_UNEXPLAINED_VARIANCE: f64 = 0.1;
 
 /// Groups of inputs of which some give others away, as numbers or by their ranks; inputs that move alone are in none.
 pub fn groups(inputs: &[Input]) -> Vec<Vec<usize>> {
-    let (owners, values) = columns(inputs);
+    let (owners, values) = design_matrix(inputs);
     let ranked: Vec<Vec<f64>> = values.iter().map(|column| ranks(column)).collect();
     let mut group: Vec<usize> = (0..inputs.len()).collect();
     for columns in [&values, &ranked] {
@@ -22,7 +22,7 @@ pub fn groups(inputs: &[Input]) -> Vec<Vec<usize>> {
         let n = columns.first().map_or(0, |column| column.len());
         let matrix = correlations(&columns, &once(n));
         for (column, &owner) in owners.iter().enumerate() {
-            for other in given_away(matrix.clone(), column, &owners, n) {
+            for other in collinear_columns(matrix.clone(), column, &owners, n) {
                 let (old, new) = (group[owners[other]], group[owner]);
                 group.iter_mut().filter(|group| **group == old).for_each(|group| *group = new);
             }
@@ -34,7 +34,7 @@ pub fn groups(inputs: &[Input]) -> Vec<Vec<usize>> {
 
 /// The few columns of other inputs that leave nothing of a column over `n` rows, the most telling first; empty if all of them leave
 /// something.
-fn given_away(mut matrix: Vec<Vec<f64>>, column: usize, owners: &[usize], n: usize) -> Vec<usize> {
+fn collinear_columns(mut matrix: Vec<Vec<f64>>, column: usize, owners: &[usize], n: usize) -> Vec<usize> {
     let mut by: Vec<usize> = Vec::new();
     // Each column that is known takes a row's worth of variance along, whatever it is.
     while matrix[column][column] * (n as f64 - 1.0) > MIN_UNEXPLAINED_VARIANCE * (n as f64 - 1.0 - by.len() as f64) {

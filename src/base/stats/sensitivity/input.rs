@@ -12,14 +12,14 @@ pub enum Input {
 }
 
 impl Input {
-    pub(super) fn rows(&self, kept: &[usize]) -> Input {
+    pub(super) fn select_rows(&self, kept: &[usize]) -> Input {
         match self {
             Input::Numbers(values) => Input::Numbers(kept.iter().map(|&row| values[row]).collect()),
             Input::Words(values) => Input::Words(kept.iter().map(|&row| values[row]).collect()),
         }
     }
 
-    pub(super) fn slices(&self) -> Vec<usize> {
+    pub(super) fn slice_by_row(&self) -> Vec<usize> {
         match self {
             Input::Numbers(values) => slices(values),
             Input::Words(values) => values.clone(),
@@ -27,7 +27,7 @@ impl Input {
     }
 
     /// Columns that stand for it in a regression: itself, or one of 0 and 1 for each word but the first.
-    fn columns(&self) -> Vec<Vec<f64>> {
+    fn regression_columns(&self) -> Vec<Vec<f64>> {
         match self {
             Input::Numbers(values) => vec![values.clone()],
             Input::Words(values) => {
@@ -40,7 +40,7 @@ impl Input {
 }
 
 /// The columns that stand for inputs in a regression, and the input of each.
-pub(super) fn columns(inputs: &[Input]) -> (Vec<usize>, Vec<Vec<f64>>) {
-    let of = |(number, input): (usize, &Input)| input.columns().into_iter().map(move |column| (number, column));
+pub(super) fn design_matrix(inputs: &[Input]) -> (Vec<usize>, Vec<Vec<f64>>) {
+    let of = |(number, input): (usize, &Input)| input.regression_columns().into_iter().map(move |column| (number, column));
     inputs.iter().enumerate().flat_map(of).unzip()
 }

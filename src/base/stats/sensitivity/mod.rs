@@ -155,13 +155,13 @@ pub struct Luck<'d> {
 }
 
 /// Standard normal deviate that 19 of 20 stay within, on both sides.
-const BOTH_SIDES: f64 = 1.959_963_984_540_054;
+const Z_95: f64 = 1.959_963_984_540_054;
 
 /// Studies in which chance may pass for influence.
-const BY_CHANCE: f64 = 0.05;
+const ALPHA_LEVEL: f64 = 0.05;
 
 /// Mean over the replicates that have a value.
-fn level(cell: &Cell) -> Option<f64> {
+fn replicate_mean(cell: &Cell) -> Option<f64> {
     mean(&cell.iter().flatten().copied().collect::<Vec<f64>>())
 }
 

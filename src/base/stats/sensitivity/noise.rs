@@ -1,6 +1,6 @@
 //! The share of variance due to simulation noise.
 
-use super::{Cell, Estimate, How, Measure, level};
+use super::{Cell, Estimate, How, Measure, replicate_mean};
 use crate::stats::mean;
 
 /// The shares of variance that the dice make: of single runs, and of the means of rows.
@@ -20,12 +20,12 @@ use crate::stats::mean;
 /// Two-way analysis of variance with random effects, moments estimator: Searle, Casella and McCulloch, "Variance Components"
 /// (1992), 4.3; with rows of different numbers of replicates, replicates are first taken off by their means.
 pub fn noise(outcomes: &[Cell]) -> Vec<Estimate> {
-    let there: Vec<&Cell> = outcomes.iter().filter(|cell| level(cell).is_some()).collect();
+    let there: Vec<&Cell> = outcomes.iter().filter(|cell| replicate_mean(cell).is_some()).collect();
     let replicates = there.iter().map(|cell| cell.len()).max().unwrap_or(0);
     let of_replicate = |r: usize| mean(&there.iter().filter_map(|cell| *cell.get(r)?).collect::<Vec<f64>>());
     let shifts: Vec<Option<f64>> = (0..replicates).map(of_replicate).collect();
-    let grand = level(&shifts).unwrap_or(0.0);
-    let rows: Vec<Row> = there.iter().map(|cell| Row::from_cell(cell, &shifts, grand)).collect();
+    let grand = replicate_mean(&shifts).unwrap_or(0.0);
+    let rows: Vec<RowSummary> = there.iter().map(|cell| RowSummary::from_cell(cell, &shifts, grand)).collect();
     let shared = shifts.iter().flatten().map(|shift| (shift - grand) * (shift - grand)).sum::<f64>() / (replicates as f64 - 1.0);
     let estimate = |(measure, value): (Measure, Option<f64>)| {
         value.map(|value| Estimate { input: None, measure, value, interval: None, how: How::Moments, n: rows.len() })
@@ -34,26 +34,27 @@ pub fn noise(outcomes: &[Cell]) -> Vec<Estimate> {
 }
 
 /// A row with its replicates taken off.
-struct Row {
+struct RowSummary {
     mean: f64,
-    squares: f64,
-    n: f64,
+    sum_of_squares: f64,
+    n_replicates: f64,
 }
 
-impl Row {
-    fn from_cell(cell: &Cell, shifts: &[Option<f64>], grand: f64) -> Row {
+impl RowSummary {
+    fn from_cell(cell: &Cell, shifts: &[Option<f64>], grand: f64) -> RowSummary {
         let values = cell.iter().zip(shifts).filter_map(|(value, shift)| Some((*value)? - (*shift)? + grand));
         let values: Vec<f64> = values.collect();
-        let (n, mean) = (values.len() as f64, mean(&values).unwrap_or(grand));
-        Row { mean, squares: values.iter().map(|value| (value - mean) * (value - mean)).sum(), n }
+        let (n_replicates, mean) = (values.len() as f64, mean(&values).unwrap_or(grand));
+        RowSummary { mean, sum_of_squares: values.iter().map(|value| (value - mean) * (value - mean)).sum(), n_replicates }
     }
 }
 
-fn variance_shares(rows: &[Row], shared: f64) -> [Option<f64>; 2] {
-    let over = |of: fn(&Row) -> f64| mean(&rows.iter().map(of).collect::<Vec<f64>>());
+fn variance_shares(rows: &[RowSummary], shared: f64) -> [Option<f64>; 2] {
+    let over = |of: fn(&RowSummary) -> f64| mean(&rows.iter().map(of).collect::<Vec<f64>>());
     let n = rows.len() as f64;
     let found = || {
-        let (squares, freedom, per_mean) = (over(|row| row.squares)?, over(|row| row.n - 1.0)?, over(|row| 1.0 / row.n)?);
+        let (squares, freedom, per_mean) =
+            (over(|row| row.sum_of_squares)?, over(|row| row.n_replicates - 1.0)?, over(|row| 1.0 / row.n_replicates)?);
         // A replicate's mean takes a part of the spread along.
         let rest = Some(squares / (freedom * (n - 1.0) / n)).filter(|_| freedom > 0.0 && n > 1.0)?;
         let (mean, square) = (over(|row| row.mean)?, over(|row| row.mean * row.mean)?);

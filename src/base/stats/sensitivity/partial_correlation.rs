@@ -9,13 +9,13 @@ pub struct Ranks {
     /// Those of the columns of inputs; the outcome's last.
     columns: Vec<Vec<f64>>,
     /// By column of an input: columns that move together with it, and are not held.
-    along: Vec<Vec<usize>>,
+    collinear_columns: Vec<Vec<usize>>,
 }
 
 impl Ranks {
     /// The ranks of equally long columns, the outcome last.
     pub fn new<'c>(columns: impl Iterator<Item = &'c [f64]>, along: Vec<Vec<usize>>) -> Ranks {
-        Ranks { columns: columns.map(ranks).collect(), along }
+        Ranks { columns: columns.map(ranks).collect(), collinear_columns: along }
     }
 
     /// Partial correlation of each column with the last, all other columns held but those that move together with it; rows count
@@ -41,16 +41,16 @@ impl Ranks {
         };
         let all = without(&[]);
         let of = |column: usize| {
-            let along = &self.along[column];
+            let along = &self.collinear_columns[column];
             let own = if along.is_empty() { None } else { without(along) };
-            correlation(if along.is_empty() { all.as_ref() } else { own.as_ref() }?, column, last)
+            partial_correlation(if along.is_empty() { all.as_ref() } else { own.as_ref() }?, column, last)
         };
         if is_open(&matrix, last) { (0..last).map(of).collect() } else { vec![None; last] }
     }
 }
 
 /// The partial correlation of a column with the last, once all columns but the last are taken out.
-fn correlation(matrix: &[Vec<f64>], column: usize, last: usize) -> Option<f64> {
+fn partial_correlation(matrix: &[Vec<f64>], column: usize, last: usize) -> Option<f64> {
     let (coefficient, inverse) = (matrix[column][last], matrix[column][column]);
     // Where inputs say all of the outcome, what is left of it is rounding.
     let left = inverse * matrix[last][last].max(1e-12);

@@ -2,7 +2,7 @@
 //!
 //! Each draw has an address of its own, so that any number of threads makes the same draws.
 
-use super::{BOTH_SIDES, BY_CHANCE, Cell, Luck};
+use super::{ALPHA_LEVEL, Cell, Luck, Z_95};
 use crate::dice::{Key, Purpose, Stream};
 use crate::math;
 use crate::stats::{Crossing, mean, quantile, sd, student_quantile};
@@ -42,7 +42,7 @@ pub fn by_signs(differences: &[Vec<Vec<f64>>], luck: Luck, size: impl Fn(f64) ->
                 / pairs.iter().filter(|pair| !pair.is_empty()).count() as f64
         })
     };
-    floors(&draw_statistics(luck, "signs", |dice| differences.iter().map(|pairs| of(pairs, dice)).collect()), 1.0 - BY_CHANCE)
+    floors(&draw_statistics(luck, "signs", |dice| differences.iter().map(|pairs| of(pairs, dice)).collect()), 1.0 - ALPHA_LEVEL)
 }
 
 /// Differences of the replicates that have a value in both rows, second less first.
@@ -73,7 +73,7 @@ pub fn middle(mut values: Vec<f64>, n: usize) -> Option<(f64, f64)> {
 
 /// 1.96 standard deviations of resamples on either side of an estimate, within bounds.
 pub fn around(estimate: f64, values: &[f64], bounds: (f64, f64)) -> Option<(f64, f64)> {
-    let half = BOTH_SIDES * sd(values).filter(|_| values.len() >= MIN_VALID_RESAMPLES)?;
+    let half = Z_95 * sd(values).filter(|_| values.len() >= MIN_VALID_RESAMPLES)?;
     Some(((estimate - half).max(bounds.0), (estimate + half).min(bounds.1)))
 }
 

@@ -1,15 +1,15 @@
 //! Sobol' indices: which share of the outcome's variance each input makes, alone and with the others.
 
 use super::resample::{by_signs, differences, middle, once, resampled};
-use super::{BLOCKS, Cell, Estimate, How, Luck, Measure, level};
+use super::{BLOCKS, Cell, Estimate, How, Luck, Measure, replicate_mean};
 use crate::stats::Crossing;
 
 /// What one block of the design adds to the sums.
-struct Block {
+struct BlockSums {
     /// Sum and sum of squares of the outcome at the two rows that differ in all inputs.
-    ends: [f64; 2],
+    row_moments: [f64; 2],
     /// By input, what first and total order are made of.
-    parts: Vec<[f64; 2]>,
+    terms_by_input: Vec<[f64; 2]>,
 }
 
 /// First- and total-order indices of each of `k` inputs.
@@ -29,7 +29,7 @@ struct Block {
 /// When rows are no whole blocks: a bug of the caller.
 pub fn sobol(k: usize, outcomes: &[Cell], luck: Luck) -> Vec<Estimate> {
     assert!(outcomes.len().is_multiple_of(k + 2), "a block has two rows more than inputs");
-    let levels = |cells: &[Cell]| cells.iter().map(level).collect::<Option<Vec<f64>>>();
+    let levels = |cells: &[Cell]| cells.iter().map(replicate_mean).collect::<Option<Vec<f64>>>();
     let whole: Vec<(&[Cell], Vec<f64>)> = outcomes.chunks(k + 2).filter_map(|cells| Some((cells, levels(cells)?))).collect();
     let n = whole.len();
     let all = || whole.iter().flat_map(|(_, levels)| levels).copied();
@@ -38,10 +38,10 @@ pub fn sobol(k: usize, outcomes: &[Cell], luck: Luck) -> Vec<Estimate> {
         return Vec::new();
     }
     let centre = all().sum::<f64>() / (n * (k + 2)) as f64;
-    let blocks: Vec<Block> = whole.iter().map(|(_, levels)| block(levels, centre)).collect();
-    let estimates = indices(&blocks, &once(n));
-    let mut spread = resampled(n, &Crossing::default(), luck, |weights| indices(&blocks, weights)).into_iter();
-    let variance = variance(&blocks, &once(n));
+    let blocks: Vec<BlockSums> = whole.iter().map(|(_, levels)| block_sums(levels, centre)).collect();
+    let estimates = sobol_indices(&blocks, &once(n));
+    let mut spread = resampled(n, &Crossing::default(), luck, |weights| sobol_indices(&blocks, weights)).into_iter();
+    let variance = outcome_variance(&blocks, &once(n));
     let pairs =
         |input: usize| whole.iter().map(|(cells, _)| differences(&cells[0], &cells[input + 1])).collect::<Vec<Vec<f64>>>();
     let floors = by_signs(&(0..k).map(pairs).collect::<Vec<_>>(), luck, |difference| 0.5 * difference * difference);
@@ -59,31 +59,31 @@ pub fn sobol(k: usize, outcomes: &[Cell], luck: Luck) -> Vec<Estimate> {
     found
 }
 
-fn block(levels: &[f64], centre: f64) -> Block {
+fn block_sums(levels: &[f64], centre: f64) -> BlockSums {
     let last = levels.len() - 1;
     let (a, b) = (levels[0] - centre, levels[last] - centre);
     let part = |mixed: &f64| {
         let mixed = mixed - centre;
         [0.5 * (a - mixed) * (a - mixed), b * (mixed - a)]
     };
-    Block { ends: [a + b, a * a + b * b], parts: levels[1..last].iter().map(part).collect() }
+    BlockSums { row_moments: [a + b, a * a + b * b], terms_by_input: levels[1..last].iter().map(part).collect() }
 }
 
 /// Total and first order of one input after the other, with blocks that count so often; `None` where nothing varies.
-fn indices(blocks: &[Block], weights: &[f64]) -> Vec<Option<f64>> {
-    let k = blocks.first().map_or(0, |block| block.parts.len());
-    let (n, variance) = (weights.iter().sum::<f64>(), variance(blocks, weights));
+fn sobol_indices(blocks: &[BlockSums], weights: &[f64]) -> Vec<Option<f64>> {
+    let k = blocks.first().map_or(0, |block| block.terms_by_input.len());
+    let (n, variance) = (weights.iter().sum::<f64>(), outcome_variance(blocks, weights));
     let index = |input: usize, which: usize| {
-        let sum: f64 = blocks.iter().zip(weights).map(|(block, weight)| weight * block.parts[input][which]).sum();
+        let sum: f64 = blocks.iter().zip(weights).map(|(block, weight)| weight * block.terms_by_input[input][which]).sum();
         (variance > 0.0).then_some(sum / n / variance)
     };
     (0..k).flat_map(|input| [index(input, 0), index(input, 1)]).collect()
 }
 
 /// Variance of the outcome over the rows that differ in all inputs.
-fn variance(blocks: &[Block], weights: &[f64]) -> f64 {
+fn outcome_variance(blocks: &[BlockSums], weights: &[f64]) -> f64 {
     let n = 2.0 * weights.iter().sum::<f64>();
-    let sum = |which: usize| blocks.iter().zip(weights).map(|(block, weight)| weight * block.ends[which]).sum::<f64>() / n;
+    let sum = |which: usize| blocks.iter().zip(weights).map(|(block, weight)| weight * block.row_moments[which]).sum::<f64>() / n;
     let (mean, square) = (sum(0), sum(1));
     square - mean * mean
 }

@@ -19,7 +19,7 @@ const RATE_NOUNS: &str =
     "item proposal request idea grant project application decision vote meeting election review report task time";
 
 /// Parameters of a law that are plain numbers, whatever it is a law of.
-const SHAPE_PARAMETERS: [&str; 2] = ["sigma", "alpha"];
+const UNITLESS_PARAMETERS: [&str; 2] = ["sigma", "alpha"];
 
 /// How to write a number; both ways where it has two meanings. `None` if it is no number.
 pub fn plainly(text: &str) -> Option<String> {
@@ -66,7 +66,7 @@ pub fn doubtful(document: &Document) -> impl Iterator<Item = Problem> {
 
 /// `key` may be a dotted path, as in an experiment. `counted`: whether a key above it counts money or votes.
 fn collect_ambiguities(key: &str, node: &Node, counted: bool, found: &mut Vec<(Range<usize>, Ambiguity)>) {
-    let counted = key.split('.').fold(counted, |counted, key| is_counted(key) || counted && !SHAPE_PARAMETERS.contains(&key));
+    let counted = key.split('.').fold(counted, |counted, key| is_counted(key) || counted && !UNITLESS_PARAMETERS.contains(&key));
     match node.get_ref() {
         DeValue::Table(_) => entries(node).for_each(|(key, node)| collect_ambiguities(key.get_ref(), node, counted, found)),
         DeValue::Array(elements) => {
@@ -76,7 +76,7 @@ fn collect_ambiguities(key: &str, node: &Node, counted: bool, found: &mut Vec<(R
             elements.iter().for_each(|element| collect_ambiguities(key, element, counted, found));
         }
         DeValue::Float(number) if counted => found.extend(ambiguous_decimal(number.as_str()).map(|doubt| (node.span(), doubt))),
-        DeValue::String(text) => found.extend(in_text(key, text).map(|doubt| (node.span(), doubt))),
+        DeValue::String(text) => found.extend(find_ambiguity_in_text(key, text).map(|doubt| (node.span(), doubt))),
         _ => {}
     }
 }
@@ -91,7 +91,7 @@ fn ambiguous_decimal(number: &str) -> Option<Ambiguity> {
 }
 
 /// Checks a rate, a length of time, or the right side of an experiment's constraint.
-pub(in crate::scenario) fn in_text(key: &str, text: &str) -> Option<Ambiguity> {
+pub(in crate::scenario) fn find_ambiguity_in_text(key: &str, text: &str) -> Option<Ambiguity> {
     let words: Vec<&str> = text.split_whitespace().collect();
     if key == "constraints" {
         return text.split([' ', '<', '>', '=']).find_map(ambiguous_decimal);

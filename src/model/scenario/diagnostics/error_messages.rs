@@ -29,7 +29,7 @@ pub fn reworded(message: &str) -> (String, Option<String>) {
                 _ => plainly(text).or_else(|| without_unit(text)),
             });
             let hint = hint.or_else(|| braces_hint(found, expected).map(str::to_owned));
-            return (format!("expected {}, found {}", plain_expected(expected), plain_found(found)), hint);
+            return (format!("expected {}, found {}", simplify_expected_text(expected), simplify_found_text(found)), hint);
         }
     }
     match message {
@@ -40,7 +40,7 @@ pub fn reworded(message: &str) -> (String, Option<String>) {
         "floating-point number overflowed" => ("expected a number, found one that is too large".into(), None),
         "wanted exactly 1 element, more than 1 element" => ("expected a table with one key, found several".into(), None),
         "wanted exactly 1 element, found 0 elements" => ("expected a table with one key, found none".into(), None),
-        _ => (lower_first(message.trim_end_matches('.')), None),
+        _ => (lowercase_first_letter(message.trim_end_matches('.')), None),
     }
 }
 
@@ -94,7 +94,7 @@ fn braces_hint(found: &str, expected: &str) -> Option<&'static str> {
     }
 }
 
-fn plain_found(found: &str) -> String {
+fn simplify_found_text(found: &str) -> String {
     let literal = ["integer ", "floating point ", "boolean "].iter().find_map(|kind| found.strip_prefix(kind));
     match (literal, found.strip_prefix("string ")) {
         (Some(literal), _) => literal.split('`').nth(1).unwrap_or(literal).to_owned(),
@@ -108,7 +108,7 @@ fn plain_found(found: &str) -> String {
     }
 }
 
-fn plain_expected(expected: &str) -> String {
+fn simplify_expected_text(expected: &str) -> String {
     match expected {
         "u8" => "a whole number from 0 to 255".into(),
         "u32" | "u64" => "a whole number from 0".into(),
@@ -123,7 +123,7 @@ fn plain_expected(expected: &str) -> String {
     }
 }
 
-fn lower_first(text: &str) -> String {
+fn lowercase_first_letter(text: &str) -> String {
     let mut chars = text.chars();
     chars.next().map_or_else(String::new, |first| first.to_lowercase().chain(chars).collect())
 }

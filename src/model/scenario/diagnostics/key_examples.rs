@@ -4,7 +4,7 @@ use crate::scenario::schema::{SCHEMA, ways};
 use serde_json::Value;
 
 /// Paths, where `*` stands for any name, and what may stand there.
-const EXAMPLES: [(&str, &str); 43] = [
+const EXAMPLE_VALUES: [(&str, &str); 43] = [
     ("question", "\"Does a longer window protect us?\""),
     ("without", "\"decisions.operational.route.vote\""),
     ("horizon", "\"2 years\""),
@@ -59,7 +59,7 @@ pub fn example(path: &[&str]) -> Option<String> {
         let words: Vec<&str> = pattern.split('.').collect();
         words.len() == path.len() && words.iter().zip(path).all(|(word, name)| *word == "*" || word == name)
     };
-    let Some((_, value)) = EXAMPLES.iter().find(|(pattern, _)| fits(pattern)) else {
+    let Some((_, value)) = EXAMPLE_VALUES.iter().find(|(pattern, _)| fits(pattern)) else {
         // What is wrong with a part of a list is seen at the list.
         return example(path.split_last().filter(|(last, _)| last.parse::<usize>().is_ok())?.1);
     };
@@ -139,8 +139,8 @@ size     = 1_000
 
     #[test]
     fn every_example_may_stand_where_it_is_shown() {
-        for (pattern, value) in EXAMPLES {
-            let stage = |word: &str| EXAMPLES.iter().find(|(pattern, _)| *pattern == format!("decisions.*.route.*.{word}"));
+        for (pattern, value) in EXAMPLE_VALUES {
+            let stage = |word: &str| EXAMPLE_VALUES.iter().find(|(pattern, _)| *pattern == format!("decisions.*.route.*.{word}"));
             let word = pattern.split('.').nth(4).filter(|word| !["when", "on_block"].contains(word)).unwrap_or("vote");
             let text = format!("{PLACE}{word} = {}\n", stage(word).expect("every stage that has keys here has an example").1);
             let name = |section: &str| match section {

@@ -99,7 +99,7 @@ impl Problem {
         };
         let (message, file) = (message_line(&self.message), visible(&self.file));
         let title = level.primary_title(message.as_str());
-        let group = match self.excerpt() {
+        let group = match self.source_excerpt() {
             Some(excerpt) => title.element(excerpt.path(file.as_ref())),
             None => title.element(Origin::path(file.as_ref())),
         };
@@ -127,7 +127,7 @@ impl Problem {
     }
 
     /// The line on which the span begins, as it may be shown, and the part of the span on it: a table may go on for pages.
-    fn excerpt(&self) -> Option<Snippet<'_, Annotation<'_>>> {
+    fn source_excerpt(&self) -> Option<Snippet<'_, Annotation<'_>>> {
         let span = self.span_on_char_boundaries()?;
         let before = &self.text[..span.start];
         let first = before.rfind('\n').map_or(0, |newline| newline + 1);

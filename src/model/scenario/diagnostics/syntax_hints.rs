@@ -18,7 +18,7 @@ pub struct SyntaxHint {
 }
 
 /// A way out for everybody who has not seen such a file before.
-const EXAMPLE_HINT: &str = "`folkmoot new partnership` writes a scenario to start from";
+const STARTER_SCENARIO_HINT: &str = "`folkmoot new partnership` writes a scenario to start from";
 
 const BAD_ESCAPE_MESSAGE: &str = "expected an escape code such as `\\n` after `\\`, found none";
 const PATH_HINT: &str = "write a path with `/`, or between single quotes: `'C:\\folder\\members.csv'`";
@@ -30,7 +30,7 @@ pub fn syntax_hint(text: &str, at: &Range<usize>, theirs: &str) -> SyntaxHint {
     let syntax_hint =
         |span: Range<usize>, message: &str, hint: &str| SyntaxHint { span, message: message.into(), hint: hint.into() };
     if text.trim_start_matches('\u{feff}').trim_start().starts_with('{') {
-        return syntax_hint(0..0, "expected TOML, found what looks like JSON", EXAMPLE_HINT);
+        return syntax_hint(0..0, "expected TOML, found what looks like JSON", STARTER_SCENARIO_HINT);
     }
     if let Some((at, _)) = text.match_indices('\r').find(|(at, _)| !text[at + 1..].starts_with('\n')) {
         let hint = "save the file with Unix (LF) or Windows (CRLF) line endings";
@@ -75,7 +75,7 @@ fn unclosed_bracket(text: &str, until: usize) -> Option<(usize, char)> {
     let mut open: Vec<(usize, char)> = Vec::new();
     let mut first = 0;
     for line in text.split_inclusive('\n').chain([""]) {
-        let code = MaskedLine::new(line.trim_end_matches(['\n', '\r'])).code;
+        let code = MaskedLine::new(line.trim_end_matches(['\n', '\r'])).masked;
         let words = code.trim();
         let is_header = words.starts_with('[') && !words.contains([',', '=', STRING_MASK]) && words.contains(char::is_alphabetic);
         let is_key = words
@@ -108,25 +108,25 @@ const STRING_MASK: char = '\u{1}';
 
 /// A line as it is, and the same with every whole text and the comment blanked, byte for byte.
 struct MaskedLine<'t> {
-    line: &'t str,
-    code: String,
+    original: &'t str,
+    masked: String,
 }
 
 type LineDiagnosis = Option<(Range<usize>, String, String)>;
 
 impl<'t> MaskedLine<'t> {
-    fn new(line: &'t str) -> MaskedLine<'t> {
-        let mut code = String::with_capacity(line.len());
-        let mut rest = line;
+    fn new(original: &'t str) -> MaskedLine<'t> {
+        let mut masked = String::with_capacity(original.len());
+        let mut rest = original;
         while let Some(letter) = rest.chars().next().filter(|letter| *letter != '#') {
             let literal = if matches!(letter, '"' | '\'') { string_literal_end(rest, letter) } else { None };
             match literal {
-                Some(length) => code.extend(std::iter::repeat_n(STRING_MASK, length)),
-                None => code.push(letter),
+                Some(length) => masked.extend(std::iter::repeat_n(STRING_MASK, length)),
+                None => masked.push(letter),
             }
             rest = &rest[literal.unwrap_or(letter.len_utf8())..];
         }
-        MaskedLine { line, code }
+        MaskedLine { original, masked }
     }
 
     fn syntax_hint(&self, at: usize) -> LineDiagnosis {
@@ -135,7 +135,7 @@ impl<'t> MaskedLine<'t> {
 
     /// A sign that belongs to another language, or to a letter.
     fn diagnose_punctuation(&self) -> LineDiagnosis {
-        let code = &self.code;
+        let code = &self.masked;
         let one = |at: usize, length: usize, message: String, hint: &str| Some((at..at + length, message, hint.to_owned()));
         let is_digit = |letter: Option<&u8>| letter.is_some_and(u8::is_ascii_digit);
         // Some put such a mark between thousands.
@@ -166,14 +166,14 @@ impl<'t> MaskedLine<'t> {
         }
         let colon = |(at, _): &(usize, &str)| !is_digit(code.as_bytes().get(at + 1));
         let (at, _) = code.match_indices(':').find(colon)?;
-        let key = self.line[..at].rsplit(['{', ',', '[']).next().unwrap_or_default().trim();
+        let key = self.original[..at].rsplit(['{', ',', '[']).next().unwrap_or_default().trim();
         one(at, 1, "expected `=` between a key and its value, found `:`".into(), &format!("write `{key} = ...`"))
     }
 
     /// A name in brackets that is not closed, or no name.
     fn diagnose_header(&self) -> LineDiagnosis {
-        let code = self.code.trim();
-        let start = self.code.len() - self.code.trim_start().len();
+        let code = self.masked.trim();
+        let start = self.masked.len() - self.masked.trim_start().len();
         if !code.starts_with('[') || code.contains(['=', ',']) {
             return None;
         }
@@ -198,28 +198,28 @@ impl<'t> MaskedLine<'t> {
 
     /// What stands around the place of a line that should be `key = value`.
     fn diagnose_assignment(&self, at: usize) -> LineDiagnosis {
-        let code = &self.code;
+        let code = &self.masked;
         let Some(equals) = code.find('=') else {
             let words = code.trim();
             if !words.starts_with(char::is_alphanumeric) || words.ends_with(',') || words.contains([']', '}']) {
                 return None;
             }
             let start = code.len() - code.trim_start().len();
-            let written = &self.line[start..start + words.len()];
+            let written = &self.original[start..start + words.len()];
             let hint = match words.split_once(' ').map(|(key, value)| (key, value.trim(), written[key.len()..].trim())) {
                 Some((key, value, number)) if value.starts_with(STRING_MASK) || number.parse::<f64>().is_ok() => {
                     format!("write `{key} = {number}`")
                 }
                 Some((key, value, text)) if !value.contains(' ') => format!("write `{key} = \"{text}\"`"),
-                _ => format!("{EXAMPLE_HINT}: one `key = value` on each line"),
+                _ => format!("{STARTER_SCENARIO_HINT}: one `key = value` on each line"),
             };
-            return Some((start..start + words.len(), format!("expected `key = value`, found `{}`", self.line.trim()), hint));
+            return Some((start..start + words.len(), format!("expected `key = value`, found `{}`", self.original.trim()), hint));
         };
         let (from, to) = self.value_bounds(equals, at);
         let value = code[from..to].trim();
         let start = from + code[from..].len() - code[from..].trim_start().len();
         let span = start.min(to)..start.min(to) + value.len();
-        let written = &self.line[span.clone()];
+        let written = &self.original[span.clone()];
         let is_listed = code[..span.start].trim_end().ends_with(['[', ',']);
         if is_listed && value.contains(' ') && value.split_whitespace().all(|part| part.parse::<f64>().is_ok()) {
             // Two numbers without a comma between them.
@@ -236,7 +236,7 @@ impl<'t> MaskedLine<'t> {
 
     /// The value that the place belongs to: all behind the equals sign, or a part of a list or table.
     fn value_bounds(&self, equals: usize, at: usize) -> (usize, usize) {
-        let code = &self.code;
+        let code = &self.masked;
         if !code[equals + 1..].trim_start().starts_with(['[', '{']) {
             return (equals + 1, code.len());
         }

@@ -13,7 +13,7 @@ impl Scenario {
     /// Costs that are likely to be asked for, and that a route with limits leaves to nobody.
     ///
     /// * `is_thorough`: also those above a limit that are not likely, and those that pass fewer stages than smaller and larger ones.
-    pub(crate) fn gaps(&self, is_thorough: bool) -> Vec<Defect> {
+    pub(crate) fn cost_gap_defects(&self, is_thorough: bool) -> Vec<Defect> {
         let mut found = Vec::new();
         for (idx, kind) in self.kinds.iter().enumerate() {
             let mut limits: Vec<Money> = kind.route.iter().flat_map(cost_limits).flatten().chain([NO_LIMIT]).collect();
@@ -33,7 +33,7 @@ impl Scenario {
                 let is_hole = below.is_some_and(has_more) && ways.get(at + 1).map_or(is_open_above, has_more);
                 let asks = |source: &Source| source.kind.idx() == idx && self.may_propose_in_range(source, above, *up_to);
                 // Beside an overlap the right number of stages looks like too few.
-                let is_hole = is_thorough && is_hole && (stages.is_empty() || kind.overlaps(&self.currency).is_empty());
+                let is_hole = is_thorough && is_hole && (stages.is_empty() || kind.overlap_defects(&self.currency).is_empty());
                 if is_hole || stages.is_empty() && self.sources.iter().any(asks) {
                     found.push(gap_defect(kind, &self.currency, above, *up_to, stages.is_empty()));
                 }
@@ -54,7 +54,7 @@ impl Scenario {
 impl Kind {
     /// Stages that take over from another, and begin before that ends. One that adds its say to another's is no such, and nor are
     /// two whose limits each meet those of a third.
-    pub(crate) fn overlaps(&self, currency: &str) -> Vec<Defect> {
+    pub(crate) fn overlap_defects(&self, currency: &str) -> Vec<Defect> {
         let route = &self.route;
         let begins_at = |limit| route.iter().any(|stage| stage.guard.cost_above == Some(limit));
         let ends_at = |limit| route.iter().any(|stage| stage.guard.cost_at_most == Some(limit));

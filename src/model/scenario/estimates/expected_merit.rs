@@ -24,7 +24,7 @@ pub(crate) fn evidence_weights(context: f64, alpha: f64, prior_variance: f64) ->
 /// Taken over the sources by their rate. A proposer sees merit with the error that its context leaves; among jointly normal
 /// variates, `E[q | m >= 0] = mean + cov(q, m) / sd(m) * phi(z) / Phi(z)` with `z = E[m] / sd(m)`. Course and risk are left out:
 /// they are small beside merit, and nobody can know them before the first proposal.
-pub(crate) fn mean_of_submitted(scenario: &Scenario) -> f64 {
+pub(crate) fn mean_submitted_merit(scenario: &Scenario) -> f64 {
     let (mut total, mut rate) = (0.0, 0.0);
     for source in &scenario.sources {
         total += source.per_day * submitted_by(scenario, source).1;
@@ -33,7 +33,7 @@ pub(crate) fn mean_of_submitted(scenario: &Scenario) -> f64 {
     if rate > 0.0 { total / rate } else { 0.0 }
 }
 
-/// Share of a stream's ideas that its proposers submit, and the mean merit of those, on the terms of [`mean_of_submitted`].
+/// Share of a stream's ideas that its proposers submit, and the mean merit of those, on the terms of [`mean_submitted_merit`].
 pub(crate) fn submitted_by(scenario: &Scenario, source: &Source) -> (f64, f64) {
     let (mean, sd) = source.merit.moments();
     // A law without a mean or a variance is summed up by its median.

@@ -8,16 +8,16 @@ impl Scenario {
     /// Every stage of a kind's route, one after the other, revised as often as allowed, each waiting for one meeting where it
     /// needs one. Queues come on top, and a stage that waits for its members alone counts nothing.
     pub fn longest_route(&self, kind: &Kind) -> Ticks {
-        kind.route.iter().map(|stage| self.longest_stage(stage)).fold(Ticks(0), |total, stage| total + stage)
+        kind.route.iter().map(|stage| self.max_stage_duration(stage)).fold(Ticks(0), |total, stage| total + stage)
     }
 
-    fn longest_stage(&self, stage: &Stage) -> Ticks {
+    fn max_stage_duration(&self, stage: &Stage) -> Ticks {
         let meeting = match stage.decider {
             Decider::Body(body) if stage.at_meeting => self.meeting_interval(body),
             Decider::Body(_) | Decider::OwnCell | Decider::Nobody => Ticks(0),
         };
         let once = stage.mechanism.longest_clock().or(stage.mechanism.wakes()).or(stage.lapses_after).unwrap_or(meeting)
-            + self.longest_judging(stage);
+            + self.max_ruling_duration(stage);
         [stage.on_pass, stage.on_block, stage.on_lapse].into_iter().fold(once, |longest, next| match next {
             Next::Revise { at_most, takes, last } => {
                 let before_the_last = Ticks((once + takes).0.saturating_mul(u32::from(at_most.saturating_sub(1))));
@@ -27,7 +27,7 @@ impl Scenario {
         })
     }
 
-    fn longest_judging(&self, stage: &Stage) -> Ticks {
+    fn max_ruling_duration(&self, stage: &Stage) -> Ticks {
         let judges = match (stage.judge, stage.decider) {
             (Judge::Nobody, _) => return Ticks(0),
             (Judge::Body(body), _) | (Judge::OtherMembers, Decider::Body(body)) => Some(body),

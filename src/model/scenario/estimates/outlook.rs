@@ -5,7 +5,7 @@ use crate::scenario::{Group, Pays, Scenario, Source};
 use folkmoot_base::units::CellId;
 
 /// Days in a month, as scenario files count them.
-pub(crate) const MONTH_DAYS: f64 = 30.0;
+pub(crate) const DAYS_PER_MONTH: f64 = 30.0;
 
 /// Loads and runway if everything that is submitted were approved.
 #[derive(Clone, Debug, PartialEq)]
@@ -23,15 +23,15 @@ impl Scenario {
     ///
     /// A cell's load is its submitted ideas a day, times their mean cost, over day rate, members and skill.
     pub fn outlook(&self) -> Outlook {
-        let loads = (0..self.cells.len()).map(|cell| self.cell_load(cell)).collect();
-        let paid: f64 = self.groups.iter().map(|group| self.paid_in(group)).sum();
+        let loads = (0..self.cells.len()).map(|cell| self.cell_utilisation(cell)).collect();
+        let paid: f64 = self.groups.iter().map(|group| self.expected_contribution(group)).sum();
         let costs = |source: &&Source| matches!(source.pays, Pays::Work(_) | Pays::AtOnce);
         let daily: f64 = self.sources.iter().filter(costs).map(|source| self.daily_requested_cost(source)).sum();
-        let runway_months = (paid > 0.0 && daily > 0.0).then(|| paid / daily / MONTH_DAYS);
-        Outlook { loads, runway_months, horizon_months: self.clock.days(self.horizon) / MONTH_DAYS }
+        let runway_months = (paid > 0.0 && daily > 0.0).then(|| paid / daily / DAYS_PER_MONTH);
+        Outlook { loads, runway_months, horizon_months: self.clock.days(self.horizon) / DAYS_PER_MONTH }
     }
 
-    fn cell_load(&self, idx: usize) -> f64 {
+    fn cell_utilisation(&self, idx: usize) -> f64 {
         let cell = &self.cells[idx];
         let own = |source: &&Source| source.cell().map(CellId::idx) == Some(idx);
         let asked: f64 = self.sources.iter().filter(own).map(|source| self.daily_requested_cost(source)).sum();
@@ -44,7 +44,7 @@ impl Scenario {
     }
 
     /// Money that a group is expected to pay in within the horizon, major units.
-    pub(crate) fn paid_in(&self, group: &Group) -> f64 {
+    pub(crate) fn expected_contribution(&self, group: &Group) -> f64 {
         let (mean, _) = group.pledge.moments();
         let listed: f64 = group.members.iter().map(|member| member.pledge.unwrap_or(mean)).sum();
         let whole = if group.members.is_empty() { f64::from(group.count) * mean } else { listed };

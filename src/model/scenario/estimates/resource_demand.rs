@@ -25,18 +25,18 @@ pub const MOST_VALUES: u64 = 200_000;
 pub const MOST_RUNS: u64 = 100_000_000;
 
 /// Bytes of a run that is asked for next to nothing, and of each thing that it is asked for. `tests/it/alloc.rs` measures them.
-const BYTES_PER_RUN: f64 = 100e3;
+const BASE_BYTES_PER_RUN: f64 = 100e3;
 const BYTES_PER_MEMBER: f64 = 250.0;
 /// A party, for each open proposal that it may read: alone, or from a desk that holds all of them.
-const BYTES_PER_LONE_READER: f64 = 20.0;
-const BYTES_PER_SHARING_READER: f64 = 60.0;
+const BYTES_PER_READER_SLOT: f64 = 20.0;
+const BYTES_PER_QUEUED_READ: f64 = 60.0;
 /// A party, for each body and way of weighing in which it may have a seat.
 const BYTES_PER_SEAT: f64 = 16.0;
 const BYTES_PER_PROPOSAL: f64 = 200.0;
 /// A proposal, while it is in its route.
 const BYTES_PER_OPEN_PROPOSAL: f64 = 1.5e3;
 /// A metric at a reporting date.
-const BYTES_PER_VALUE: f64 = 20.0;
+const BYTES_PER_METRIC_VALUE: f64 = 20.0;
 
 /// What one run asks for, as far as it can be told before.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -66,7 +66,7 @@ pub struct Stream {
 
 impl Demand {
     /// That of a scenario that is sound, and has so many metrics at every reporting date.
-    pub(in crate::scenario) fn of(scenario: &Scenario, dated: usize) -> Demand {
+    pub(in crate::scenario) fn from_scenario(scenario: &Scenario, dated: usize) -> Demand {
         let parties: u64 = scenario.groups.iter().map(|group| u64::from(group.count)).sum();
         let dates = scenario.horizon.0.div_ceil(scenario.report_every.0.max(1));
         let demand = Demand { parties, streams: proposal_streams(scenario), dates, dated, memory: [0.0; 3] };
@@ -77,12 +77,12 @@ impl Demand {
         let most_open = open + 3.0 * folkmoot_base::math::sqrt(open) + 1.0;
         let of_party = BYTES_PER_MEMBER + BYTES_PER_SEAT * count_weightings(scenario);
         let reading =
-            |group: &Group| f64::from(group.count) * if group.alone { BYTES_PER_LONE_READER } else { BYTES_PER_SHARING_READER };
+            |group: &Group| f64::from(group.count) * if group.alone { BYTES_PER_READER_SLOT } else { BYTES_PER_QUEUED_READ };
         let reading: f64 = scenario.groups.iter().map(reading).sum();
         let memory = [
             worlds * (of_party * parties as f64 + most_open * reading),
             worlds * (BYTES_PER_PROPOSAL * demand.proposals() + BYTES_PER_OPEN_PROPOSAL * most_open),
-            BYTES_PER_VALUE * demand.values() as f64 + worlds * BYTES_PER_RUN,
+            BYTES_PER_METRIC_VALUE * demand.values() as f64 + worlds * BASE_BYTES_PER_RUN,
         ];
         Demand { memory, ..demand }
     }
@@ -110,7 +110,7 @@ impl Demand {
 
 /// Whether so many proposals in their route take more memory than a run may: queues that grow for ever, which no forecast sees.
 pub fn overflows(parties: u64, open: usize) -> bool {
-    (BYTES_PER_OPEN_PROPOSAL + BYTES_PER_LONE_READER * parties as f64) * open as f64 > MOST_MEMORY
+    (BYTES_PER_OPEN_PROPOSAL + BYTES_PER_READER_SLOT * parties as f64) * open as f64 > MOST_MEMORY
 }
 
 /// Pairs of a body that decides and a way to weigh its seats: each has a weight for everybody.

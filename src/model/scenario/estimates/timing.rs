@@ -10,7 +10,7 @@ use folkmoot_base::units::{BodyId, Money, StageId, Ticks, gcd};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Days of the calendar, times stages and revisions, that are walked at most.
-const MAX_STEPS: u64 = 200_000;
+const MAX_SEARCH_STEPS: u64 = 200_000;
 
 /// Bounds on the time from the submission of a request, while no body is empty.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -37,7 +37,7 @@ impl Scenario {
     pub fn timing(&self, kind: &Kind, cost: Money, proposers: &[BodyId]) -> Timing {
         let n_ways = if kind.route.iter().any(|stage| stage.decider == Decider::OwnCell) { proposers.len() } else { 1 };
         let none = Timing { best: None, worst: Ok(Ticks(0)), unless: BTreeSet::new(), recesses: BTreeSet::new() };
-        proposers.iter().take(n_ways).map(|own| self.timing_from(kind, cost, *own)).fold(none, |all, one| Timing {
+        proposers.iter().take(n_ways).map(|own| self.decision_time_bounds(kind, cost, *own)).fold(none, |all, one| Timing {
             best: all.best.into_iter().chain(one.best).min(),
             worst: all.worst.and_then(|worst| Ok(worst.max(one.worst?))),
             unless: &all.unless | &one.unless,
@@ -45,24 +45,24 @@ impl Scenario {
         })
     }
 
-    fn timing_from(&self, kind: &Kind, cost: Money, own: BodyId) -> Timing {
-        let unless = kind.admission.is_paced().then_some(Timing::QUEUE).into_iter().collect();
-        let mut walk = Timetable {
+    fn decision_time_bounds(&self, decision_kind: &Kind, proposal_cost: Money, proposer_body: BodyId) -> Timing {
+        let timing_caveats = decision_kind.admission.is_paced().then_some(Timing::QUEUE).into_iter().collect();
+        let mut walk = RouteTimeEstimator {
             scenario: self,
-            kind,
-            cost,
-            own,
-            is_late: false,
-            is_dated: false,
-            cycle: 1,
-            n_steps: 0,
-            unless,
-            recesses: BTreeSet::new(),
+            decision_kind,
+            proposal_cost,
+            proposer_body,
+            is_worst_case: false,
+            uses_calendar_dates: false,
+            calendar_cycle_ticks: 1,
+            n_search_steps: 0,
+            timing_caveats,
+            adjournment_lengths: BTreeSet::new(),
         };
         // A walk without dates finds out which calendars there are on the way.
         let undated = walk.duration_bounds(1);
-        walk.is_dated = walk.cycle.saturating_mul(walk.n_steps) <= MAX_STEPS;
-        if walk.is_dated { walk.duration_bounds(walk.cycle) } else { undated }
+        walk.uses_calendar_dates = walk.calendar_cycle_ticks.saturating_mul(walk.n_search_steps) <= MAX_SEARCH_STEPS;
+        if walk.uses_calendar_dates { walk.duration_bounds(walk.calendar_cycle_ticks) } else { undated }
     }
 }
 
@@ -70,12 +70,12 @@ impl Scenario {
 type StageEnd = (u64, u64);
 
 /// What a clock decides is known in the morning, and the next stage opens at once.
-fn ends_in_morning(tick: u64) -> StageEnd {
+fn end_at_tick_start(tick: u64) -> StageEnd {
     (tick, tick)
 }
 
 /// What members decide is known in the evening.
-fn ends_in_evening(tick: u64) -> StageEnd {
+fn end_at_tick_end(tick: u64) -> StageEnd {
     (tick, tick + 1)
 }
 
@@ -83,51 +83,51 @@ fn tick_after(tick: u64, length: Ticks) -> u64 {
     tick + u64::from(length.0)
 }
 
-struct Timetable<'s> {
+struct RouteTimeEstimator<'s> {
     scenario: &'s Scenario,
-    kind: &'s Kind,
-    cost: Money,
-    own: BodyId,
+    decision_kind: &'s Kind,
+    proposal_cost: Money,
+    proposer_body: BodyId,
     /// Whether stages end as late as they can, or as early.
-    is_late: bool,
+    is_worst_case: bool,
     /// Whether meetings and rounds fall on their dates, or wherever is worst and best.
-    is_dated: bool,
+    uses_calendar_dates: bool,
     /// Ticks after which all calendars met so far repeat.
-    cycle: u64,
-    n_steps: u64,
-    unless: BTreeSet<&'static str>,
-    recesses: BTreeSet<Ticks>,
+    calendar_cycle_ticks: u64,
+    n_search_steps: u64,
+    timing_caveats: BTreeSet<&'static str>,
+    adjournment_lengths: BTreeSet<Ticks>,
 }
 
-impl Timetable<'_> {
+impl RouteTimeEstimator<'_> {
     fn duration_bounds(&mut self, n_starts: u64) -> Timing {
         let ticks = |length: u64| Ticks(u32::try_from(length).unwrap_or(u32::MAX));
-        self.is_late = false;
+        self.is_worst_case = false;
         let best = (0..n_starts).filter_map(|start| self.route_duration(start).ok().flatten()).min().map(ticks);
-        self.is_late = true;
+        self.is_worst_case = true;
         let worst = (0..n_starts).try_fold(0, |worst, start| Ok(self.route_duration(start)?.unwrap_or(0).max(worst))).map(ticks);
-        Timing { best, worst, unless: self.unless.clone(), recesses: self.recesses.clone() }
+        Timing { best, worst, unless: self.timing_caveats.clone(), recesses: self.adjournment_lengths.clone() }
     }
 
     /// Ticks until the first acceptance, or until the last decision.
     fn route_duration(&mut self, start: u64) -> Result<Option<u64>, StageId> {
-        let route = &self.kind.route;
-        let Step::Enter(first) = route::begin(route, self.cost) else { return Ok(Some(0)) };
-        let extreme = if self.is_late { u64::max } else { u64::min };
+        let route = &self.decision_kind.route;
+        let Step::Enter(first) = route::begin(route, self.proposal_cost) else { return Ok(Some(0)) };
+        let extreme = if self.is_worst_case { u64::max } else { u64::min };
         let (mut due, mut end) = (BTreeMap::from([((0_u8, first.0), start)]), None);
         let mut known = due.clone();
         while let Some(((revisions, at), comes)) = due.pop_first() {
-            self.n_steps += 1;
+            self.n_search_steps += 1;
             let (id, stage) = (StageId(at), &route[usize::from(at)]);
             let opens = stage.one_per.map_or(comes, |period| self.period_end(period, comes) + 1);
-            let latest = if self.is_late { Some(self.latest_end(stage, opens).ok_or(id)?) } else { None };
+            let latest = if self.is_worst_case { Some(self.latest_end(stage, opens).ok_or(id)?) } else { None };
             for ending in Ending::ALL {
                 let Some(earliest) = self.earliest_end(stage, opens, ending) else { continue };
                 let (decided, next) = latest.unwrap_or(earliest);
-                let (place, comes) = match route::advance(route, id, ending, self.cost, revisions) {
+                let (place, comes) = match route::advance(route, id, ending, self.proposal_cost, revisions) {
                     Step::Enter(to) | Step::Escalate(to) => ((revisions, to.0), next),
                     Step::Revise(to, takes) => ((revisions + 1, to.0), tick_after(next, takes)),
-                    Step::Rejected | Step::Lapsed | Step::Withdrawn if !self.is_late => continue,
+                    Step::Rejected | Step::Lapsed | Step::Withdrawn if !self.is_worst_case => continue,
                     Step::Passed | Step::Rejected | Step::Lapsed | Step::Withdrawn => {
                         end = Some(end.map_or(decided, |end| extreme(end, decided)));
                         continue;
@@ -149,40 +149,40 @@ impl Timetable<'_> {
         // Without the proposer there may be too few to pass it, which is known before they meet.
         let waits = tempo.is_settled_by_meeting && (ending == Ending::Pass || !stage.recuses_proposer);
         let by_rule = soonest.map(|soonest| match tempo.deadline {
-            Some(every) if rule.is_joint() => ends_in_morning(self.period_end(every, opens) + 1),
+            Some(every) if rule.is_joint() => end_at_tick_start(self.period_end(every, opens) + 1),
             deadline => {
-                let meeting = if waits { self.next_meeting(stage.decider.body(self.own), opens) } else { None };
+                let meeting = if waits { self.next_meeting(stage.decider.body(self.proposer_body), opens) } else { None };
                 let spoken = meeting.unwrap_or(opens);
                 let stands = if ending == Ending::Block { self.ruling_tick(stage, spoken) } else { None };
-                let close = ends_in_evening(spoken).max(ends_in_morning(tick_after(opens, soonest)));
-                let close = deadline.map_or(close, |deadline| close.min(ends_in_morning(tick_after(opens, deadline))));
-                stands.map_or(close, |stands| close.max(ends_in_evening(stands)))
+                let close = end_at_tick_end(spoken).max(end_at_tick_start(tick_after(opens, soonest)));
+                let close = deadline.map_or(close, |deadline| close.min(end_at_tick_start(tick_after(opens, deadline))));
+                stands.map_or(close, |stands| close.max(end_at_tick_end(stands)))
             }
         });
         let by_limit =
-            stage.lapses_after.filter(|_| ending == Ending::Lapse).map(|limit| ends_in_morning(tick_after(opens, limit)));
+            stage.lapses_after.filter(|_| ending == Ending::Lapse).map(|limit| end_at_tick_start(tick_after(opens, limit)));
         by_rule.into_iter().chain(by_limit).min()
     }
 
     /// `None` if it can stay open for ever.
     fn latest_end(&mut self, stage: &Stage, opens: u64) -> Option<StageEnd> {
         let (rule, tempo) = (&stage.mechanism, stage.mechanism.tempo(stage.at_meeting));
-        self.unless.extend(tempo.unless);
-        self.unless.extend((stage.at_a_time.is_some() || stage.one_per.is_some()).then_some(Timing::QUEUE));
-        let limit = stage.lapses_after.map(|limit| ends_in_morning(tick_after(opens, limit)));
+        self.timing_caveats.extend(tempo.unless);
+        self.timing_caveats.extend((stage.at_a_time.is_some() || stage.one_per.is_some()).then_some(Timing::QUEUE));
+        let limit = stage.lapses_after.map(|limit| end_at_tick_start(tick_after(opens, limit)));
         let spoken = match tempo.deadline {
-            Some(every) if rule.is_joint() => ends_in_morning(self.period_end(every, opens) + 1),
-            Some(deadline) => ends_in_morning(tick_after(opens, deadline)),
+            Some(every) if rule.is_joint() => end_at_tick_start(self.period_end(every, opens) + 1),
+            Some(deadline) => end_at_tick_start(tick_after(opens, deadline)),
             None if limit.is_some() || !tempo.is_settled_by_meeting => return limit,
             None => {
-                self.note_adjournment(stage.decider.body(self.own)?);
-                self.unless.extend((stage.judge != Judge::Nobody).then_some("new objections come while one is judged"));
-                let meeting = self.next_meeting(stage.decider.body(self.own), opens)?;
-                ends_in_evening(meeting).max(ends_in_morning(tick_after(opens, rule.wakes().unwrap_or(Ticks(0)))))
+                self.record_adjournment(stage.decider.body(self.proposer_body)?);
+                self.timing_caveats.extend((stage.judge != Judge::Nobody).then_some("new objections come while one is judged"));
+                let meeting = self.next_meeting(stage.decider.body(self.proposer_body), opens)?;
+                end_at_tick_end(meeting).max(end_at_tick_start(tick_after(opens, rule.wakes().unwrap_or(Ticks(0)))))
             }
         };
         let ruling = if spoken.1 > opens { self.ruling_tick(stage, spoken.1 - 1) } else { None };
-        let close = ruling.map_or(spoken, ends_in_evening);
+        let close = ruling.map_or(spoken, end_at_tick_end);
         let (decided, next) = limit.map_or(close, |limit| close.min(limit));
         let appeals = u64::from(tempo.appeals.0) * tick_after(next - opens, tempo.appeals.1);
         Some((decided + appeals, next + appeals))
@@ -190,20 +190,20 @@ impl Timetable<'_> {
 
     /// When an objection of this tick is ruled on; `None` without judges.
     fn ruling_tick(&mut self, stage: &Stage, raised: u64) -> Option<u64> {
-        let judges = stage.judges(self.own)?;
+        let judges = stage.judges(self.proposer_body)?;
         let meeting = if stage.judging.is_none() { self.next_meeting(Some(judges), raised + 1) } else { None };
         match (meeting, stage.lapses_after) {
-            (Some(_), None) => self.note_adjournment(judges),
+            (Some(_), None) => self.record_adjournment(judges),
             // They may put it off until it lapses, and no longer.
-            (Some(_), Some(limit)) if self.is_late => return Some(tick_after(raised, limit)),
+            (Some(_), Some(limit)) if self.is_worst_case => return Some(tick_after(raised, limit)),
             _ => {}
         }
         meeting.or(Some(tick_after(raised, stage.judging.unwrap_or(self.scenario.judging).max(Ticks(1)))))
     }
 
-    fn note_adjournment(&mut self, body: BodyId) {
-        self.unless.insert(Timing::ADJOURNMENT);
-        self.recesses.extend(self.scenario.bodies[body.idx()].meets.as_ref().map(|meets| meets.every));
+    fn record_adjournment(&mut self, body: BodyId) {
+        self.timing_caveats.insert(Timing::ADJOURNMENT);
+        self.adjournment_lengths.extend(self.scenario.bodies[body.idx()].meets.as_ref().map(|meets| meets.every));
     }
 
     /// The first meeting of a body from a tick on; `None` if it has none.
@@ -215,8 +215,8 @@ impl Timetable<'_> {
     /// The last tick of the period under way.
     fn period_end(&mut self, period: Ticks, tick: u64) -> u64 {
         let period = u64::from(period.0.max(1));
-        self.cycle = (self.cycle / gcd(self.cycle, period)).saturating_mul(period);
-        match (self.is_dated, self.is_late) {
+        self.calendar_cycle_ticks = (self.calendar_cycle_ticks / gcd(self.calendar_cycle_ticks, period)).saturating_mul(period);
+        match (self.uses_calendar_dates, self.is_worst_case) {
             (true, _) => tick - tick % period + period - 1,
             (false, true) => tick + period - 1,
             (false, false) => tick,

@@ -1,7 +1,7 @@
 //! File format of the adversary, who tries to capture the organisation.
 
 use super::distribution::Law;
-use super::{days, work};
+use super::{default_days, work};
 use crate::attack::Move;
 use folkmoot_base::units::Money;
 use folkmoot_base::written::Length;
@@ -21,18 +21,18 @@ pub struct AdversaryFile {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub budget: Option<Money>,
     /// Kind of decision under which the adversary submits its proposals. Default: `operational`.
-    #[serde(default = "work::operational")]
+    #[serde(default = "work::default_decision_kind")]
     pub kind: String,
     /// Merit of the work that an inflated proposal uses as cover, before the loss from diverted money. Default: that of honest
     /// work, assumed.
-    #[serde(default = "work::merit")]
+    #[serde(default = "work::default_merit")]
     pub merit: Law,
     /// Risk of the adversary's proposals, from 0. Default: that of honest work, assumed.
-    #[serde(default = "work::risk")]
+    #[serde(default = "work::default_risk")]
     pub risk: Law,
     /// Mean time until diverted money is discovered if nobody reports it. Above 0. Default: 1 year; half of the frauds detected
     /// in organisations are detected within 12 to 14 months (ACFE 2020, 2024).
-    #[serde(default = "days::<365>")]
+    #[serde(default = "default_days::<365>")]
     pub discovery: Length,
 }
 

@@ -16,7 +16,7 @@ pub struct Law(pub Distribution);
 
 impl Law {
     /// Returns the distribution of a member trait. Defaults have been filled in, so none is absent.
-    pub(crate) fn distribution(law: Option<Law>) -> Distribution {
+    pub(crate) fn to_distribution(law: Option<Law>) -> Distribution {
         law.map_or(Distribution::Fixed(0.0), |law| law.0)
     }
 }
@@ -76,7 +76,7 @@ enum LawTable {
 }
 
 impl LawTable {
-    fn into_law<E: Error>(self) -> Result<Law, E> {
+    fn into_distribution<E: Error>(self) -> Result<Law, E> {
         let law = match self {
             LawTable::Uniform([low, high]) if low.0 > high.0 => {
                 return Err(E::custom(format!("expected two bounds in order, found {} before {}", low.0, high.0)));
@@ -105,11 +105,11 @@ impl LawTable {
 }
 
 /// Reads a number, a distribution or, where allowed, a rate.
-struct LawVisitor {
+struct DistributionVisitor {
     allows_rate: bool,
 }
 
-impl<'de> Visitor<'de> for LawVisitor {
+impl<'de> Visitor<'de> for DistributionVisitor {
     type Value = Attention;
     fn expecting(&self, out: &mut fmt::Formatter) -> fmt::Result {
         match self.allows_rate {
@@ -138,13 +138,13 @@ impl<'de> Visitor<'de> for LawVisitor {
         if map.next_key::<IgnoredAny>()?.is_some() {
             return Err(A::Error::custom("expected one law, found more than one"));
         }
-        table.into_law().map(Attention::Law)
+        table.into_distribution().map(Attention::Law)
     }
 }
 
 impl<'de> Deserialize<'de> for Law {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_any(LawVisitor { allows_rate: false }).map(|value| Law(value.per_day()))
+        deserializer.deserialize_any(DistributionVisitor { allows_rate: false }).map(|value| Law(value.per_day()))
     }
 }
 
@@ -159,7 +159,7 @@ impl Serialize for Law {
 
 impl<'de> Deserialize<'de> for Attention {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_any(LawVisitor { allows_rate: true })
+        deserializer.deserialize_any(DistributionVisitor { allows_rate: true })
     }
 }
 

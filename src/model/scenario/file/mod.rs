@@ -53,27 +53,27 @@ pub struct ScenarioFile {
     pub horizon: Length,
     /// Length of a tick (one simulation step), above 0; every duration in the file must be a whole number of ticks. Default: 1
     /// day.
-    #[serde(default = "days::<1>")]
+    #[serde(default = "default_days::<1>")]
     pub tick: Length,
     /// Initial period that is excluded from all metrics. Default: 0 days.
-    #[serde(default = "days::<0>")]
+    #[serde(default = "default_days::<0>")]
     pub warm_up: Length,
     /// Time between reporting dates, above 0; the last day is also a reporting date. Dates times metrics may not exceed 200 000.
     /// Default: 7 days.
-    #[serde(default = "days::<7>")]
+    #[serde(default = "default_days::<7>")]
     pub report_every: Length,
     /// Number of runs to simulate, from 1 to 100 million. Default: 200; this estimates a share to within about 7 percentage
     /// points.
-    #[serde(default = "replicates")]
+    #[serde(default = "default_replicates")]
     pub replicates: u32,
     /// Seed of all random numbers, 0 to 2^64 - 1; write values above 2^63 - 1 as a string. Default: 1.
-    #[serde(default = "seed")]
+    #[serde(default = "default_seed")]
     pub seed: Seed,
     /// Whether the members' random traits are redrawn for each run. Default: `per_replicate`.
-    #[serde(default = "per_replicate")]
+    #[serde(default = "default_draw_people")]
     pub draw_people: DrawPeople,
     /// Time needed to judge an objection if the judges hold no meetings. Default: 3 days, assumed.
-    #[serde(default = "days::<3>")]
+    #[serde(default = "default_days::<3>")]
     pub judging: Length,
     /// Groups and cells whose interests define which proposals are good. Default: all.
     #[serde(default)]
@@ -254,19 +254,19 @@ impl<T: JsonSchema> JsonSchema for ByName<T> {
 }
 
 /// So many days, for defaults.
-fn days<const N: u64>() -> Length {
+fn default_days<const N: u64>() -> Length {
     Length::days(N)
 }
 /// So many percent, for defaults.
-fn percent<const N: u64>() -> Ratio {
+fn default_percent<const N: u64>() -> Ratio {
     Ratio::percent(N)
 }
-fn replicates() -> u32 {
+fn default_replicates() -> u32 {
     200
 }
-fn seed() -> Seed {
+fn default_seed() -> Seed {
     Seed(1)
 }
-fn per_replicate() -> DrawPeople {
+fn default_draw_people() -> DrawPeople {
     DrawPeople::PerReplicate
 }

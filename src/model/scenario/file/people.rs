@@ -1,7 +1,7 @@
 //! File format of groups and cell members.
 
+use super::default_percent;
 use super::distribution::{Attention, Law};
-use super::percent;
 use super::token_amount::TokenAmount;
 use crate::scenario::archetype::Archetype;
 use crate::scenario::register::Place;
@@ -77,7 +77,7 @@ macro_rules! people {
             #[must_use]
             pub fn over(self, archetype: Traits) -> Traits {
                 let filled = Traits { $($key: self.$key.or(archetype.$key),)* };
-                let renewal = filled.renewal.or(filled.exit_threshold.map(default_renewal));
+                let renewal = filled.renewal.or(filled.exit_threshold.map(default_renewal_threshold));
                 Traits { renewal, purse: filled.purse.filter(|purse| purse.0 > 0.0), ..filled }
             }
         }
@@ -190,7 +190,7 @@ pub struct Trust<G = GroupId> {
     /// Group from which delegates are drawn; it may be the members' own group.
     pub to: G,
     /// Share of the members who delegate, 0 to 1. Default: 1.
-    #[serde(default = "percent::<100>")]
+    #[serde(default = "default_percent::<100>")]
     pub share: Ratio,
     /// Kinds of decision that the delegation covers. Default: all.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -243,7 +243,7 @@ pub struct MemberFile {
 }
 
 /// A funder keeps its next tranche a little before it would leave. Where the law has no mean, its median stands in.
-fn default_renewal(exit_threshold: Law) -> Number {
+fn default_renewal_threshold(exit_threshold: Law) -> Number {
     let (mean, _) = exit_threshold.0.moments();
     let middle = if mean.is_finite() { mean } else { exit_threshold.0.median() };
     // Six decimals: no more than a person would write.

@@ -1,6 +1,6 @@
 //! File format of protest: the more stake protests, the longer decisions wait; with enough of it, it leaves.
 
-use super::{days, percent};
+use super::{default_days, default_percent};
 use crate::scenario::optional_keys::with_defaults;
 use folkmoot_base::rules::weight::Basis;
 use folkmoot_base::units::Ratio;
@@ -15,40 +15,40 @@ pub struct ProtestFile {
     /// Body whose members may protest.
     pub body: String,
     /// Source of each seat's voting weight. Default: `tokens`.
-    #[serde(default = "tokens")]
+    #[serde(default = "default_weight_basis")]
     pub weight: Basis,
     /// A member starts to protest at this margin above the member's exit threshold, in units of merit. Default: 0.2, assumed.
-    #[serde(default = "a_fifth_of_a_merit")]
+    #[serde(default = "default_margin")]
     pub margin: NonNegative,
     /// Share of the voting weight that must protest to delay decisions, 0 to 1. Default: 1%.
-    #[serde(default = "percent::<1>")]
+    #[serde(default = "default_percent::<1>")]
     #[serde(deserialize_with = "Threshold::read")]
     #[schemars(with = "Threshold")]
     pub first_seal: Ratio,
     /// Share of the voting weight at which a protest ends in the protesters leaving (a rage quit), above `first_seal`. Default:
     /// 10%.
-    #[serde(default = "percent::<10>")]
+    #[serde(default = "default_percent::<10>")]
     #[serde(deserialize_with = "Threshold::read")]
     #[schemars(with = "Threshold")]
     pub second_seal: Ratio,
     /// Delay of decisions when the protest is at `first_seal`. Default: 5 days.
-    #[serde(default = "days::<5>")]
+    #[serde(default = "default_days::<5>")]
     pub shortest: Length,
     /// Delay of decisions when the protest is at or above `second_seal`. Default: 45 days.
-    #[serde(default = "days::<45>")]
+    #[serde(default = "default_days::<45>")]
     pub longest: Length,
     /// Minimum duration of the signalling phase of a protest. Default: 0 days; Lido's is 5 hours.
-    #[serde(default = "days::<0>")]
+    #[serde(default = "default_days::<0>")]
     pub at_least: Length,
     /// Time for which a protest must have subsided before it ends. Default: 3 days.
-    #[serde(default = "days::<3>")]
+    #[serde(default = "default_days::<3>")]
     pub deactivation: Length,
     /// Period after a protest in which earlier decisions are carried out and no new proposals are submitted. Default: 1 day;
     /// Lido's is 5 hours.
-    #[serde(default = "days::<1>")]
+    #[serde(default = "default_days::<1>")]
     pub cooldown: Length,
     /// How long a rage quit takes. Default: 30 days, assumed.
-    #[serde(default = "days::<30>")]
+    #[serde(default = "default_days::<30>")]
     pub rage_quit: Length,
     /// How long members who leave in a rage quit wait for their money.
     #[serde(default)]
@@ -67,9 +67,9 @@ with_defaults! {
     }
 }
 
-fn tokens() -> Basis {
+fn default_weight_basis() -> Basis {
     Basis::Tokens
 }
-fn a_fifth_of_a_merit() -> NonNegative {
+fn default_margin() -> NonNegative {
     NonNegative(0.2)
 }

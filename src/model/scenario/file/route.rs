@@ -79,14 +79,14 @@ macro_rules! stages {
             #[serde(skip_serializing_if = "Option::is_none")]
             pub judging: Option<Length>,
             /// What happens when a proposal passes the stage. Default: `continue`.
-            #[serde(default = "on_pass")]
+            #[serde(default = "default_on_pass")]
             pub on_pass: NextFile,
             /// What happens when a proposal is blocked: voted down, vetoed or stopped by objections. Default: `reject`.
-            #[serde(default = "on_stop")]
+            #[serde(default = "default_on_stop")]
             pub on_block: NextFile,
             /// What happens when a proposal lapses: nobody blocked it, but a quorum was missed or time ran out. Default:
             /// `reject`.
-            #[serde(default = "on_stop")]
+            #[serde(default = "default_on_stop")]
             pub on_lapse: NextFile,
         }
 
@@ -181,9 +181,9 @@ pub enum NextFile {
     },
 }
 
-fn on_pass() -> NextFile {
+fn default_on_pass() -> NextFile {
     NextFile::Continue
 }
-fn on_stop() -> NextFile {
+fn default_on_stop() -> NextFile {
     NextFile::Reject
 }

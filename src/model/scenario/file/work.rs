@@ -2,7 +2,7 @@
 
 use super::distribution::Law;
 use super::people::Traits;
-use super::{ByName, percent};
+use super::{ByName, default_percent};
 use crate::scenario::optional_keys::with_defaults;
 use crate::scenario::{BodyKind, Budget, Distribution, Pays, archetype::Archetype};
 use folkmoot_base::rules::Federation;
@@ -50,7 +50,7 @@ pub struct Meetings<T = Ticks> {
     /// Time between two meetings, above 0.
     pub every: T,
     /// Probability that a member attends, 0 to 1. Default: 1.
-    #[serde(default = "percent::<100>")]
+    #[serde(default = "default_percent::<100>")]
     pub attendance: Ratio,
     /// Maximum number of items per meeting, from 1. Absent: no limit.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -80,17 +80,17 @@ pub struct CellFile {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub meets: Option<Meetings<Length>>,
     /// Money per member and day of work, in currency units, above 0. Default: 150, assumed.
-    #[serde(default = "day_rate")]
+    #[serde(default = "default_day_rate")]
     pub day_rate: Positive,
     /// Productivity: person-days of work completed per member per day, above 0. Default: 1.
-    #[serde(default = "one")]
+    #[serde(default = "default_skill")]
     pub skill: Positive,
     /// Random walk of the cell's position: standard deviation per axis and square root of a day. Default: 0.03, assumed.
-    #[serde(default = "drift")]
+    #[serde(default = "default_drift")]
     pub drift: NonNegative,
     /// Share of its distance from the purpose that the cell moves back whenever an outsider has a say on its work, 0 to 1.
     /// Default: 15%, assumed.
-    #[serde(default = "percent::<15>")]
+    #[serde(default = "default_percent::<15>")]
     pub pull_back: Ratio,
     /// Money that the cell may spend on its own authority. Absent: none.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -109,17 +109,17 @@ pub struct WorkFile {
     /// Cost of a proposal, in currency units.
     pub size: Law,
     /// Kind of decision under which the proposals are submitted. Default: `operational`.
-    #[serde(default = "operational")]
+    #[serde(default = "default_decision_kind")]
     pub kind: String,
     /// Merit, in standard deviations of honest merit. Default: normal with mean 0.5 and deviation 1, assumed: about a third of
     /// the ideas then do harm, and a fifth of what a selective proposer submits.
-    #[serde(default = "merit")]
+    #[serde(default = "default_merit")]
     pub merit: Law,
     /// Risk of a proposal, from 0. Default: exponential with mean 0.3, assumed.
-    #[serde(default = "risk")]
+    #[serde(default = "default_risk")]
     pub risk: Law,
     /// Whether a proposer withholds ideas that the proposer judges to be bad. Default: true.
-    #[serde(default = "yes")]
+    #[serde(default = "default_selective")]
     pub selective: bool,
     /// Whether proposers adjust a proposal's position and cost to how often earlier proposals of this stream were accepted.
     /// Default: false.
@@ -143,13 +143,13 @@ pub struct ProposalsFile {
     /// Cost of a proposal, in currency units.
     pub size: Law,
     /// Merit, in standard deviations of honest merit. Default: normal with mean 0.5 and deviation 1, assumed.
-    #[serde(default = "merit")]
+    #[serde(default = "default_merit")]
     pub merit: Law,
     /// Risk of a proposal, from 0. Default: exponential with mean 0.3, assumed.
-    #[serde(default = "risk")]
+    #[serde(default = "default_risk")]
     pub risk: Law,
     /// Whether a proposer withholds ideas that the proposer judges to be bad. Default: true.
-    #[serde(default = "yes")]
+    #[serde(default = "default_selective")]
     pub selective: bool,
     /// Whether proposers adjust a proposal's position and cost to how often earlier proposals of this stream were accepted.
     /// Default: false.
@@ -179,24 +179,24 @@ with_defaults! {
     }
 }
 
-fn day_rate() -> Positive {
+fn default_day_rate() -> Positive {
     Positive(150.0)
 }
-fn one() -> Positive {
+fn default_skill() -> Positive {
     Positive(1.0)
 }
-fn drift() -> NonNegative {
+fn default_drift() -> NonNegative {
     NonNegative(0.03)
 }
-pub(super) fn operational() -> String {
+pub(super) fn default_decision_kind() -> String {
     "operational".into()
 }
-pub(super) fn merit() -> Law {
+pub(super) fn default_merit() -> Law {
     Law(Distribution::Normal { mean: 0.5, sd: 1.0 })
 }
-pub(super) fn risk() -> Law {
+pub(super) fn default_risk() -> Law {
     Law(Distribution::Exponential { mean: 0.3 })
 }
-fn yes() -> bool {
+fn default_selective() -> bool {
     true
 }

@@ -87,17 +87,17 @@ impl Term {
         let (meaning, default) = text.split_at(text.find("Default:").or(text.find("Absent:")).unwrap_or(text.len()));
         let [name, meaning, default] = [name, meaning.trim(), default].map(str::to_owned);
         let mut term = Term { name, path: path.clone(), meaning, default, ..Term::default() };
-        term.forms = term.collect_forms(&path, shape);
+        term.forms = term.collect_syntax_forms(&path, shape);
         term
     }
 
     /// Notes the options and settings of a value, and gives its forms.
-    fn collect_forms(&mut self, path: &str, shape: &'static Value) -> Vec<String> {
+    fn collect_syntax_forms(&mut self, path: &str, shape: &'static Value) -> Vec<String> {
         let mut forms = Vec::new();
         for way in ways(shape) {
             let kind = way.shape["type"].as_str().or(way.shape["type"][0].as_str()).unwrap_or("null");
             let is_option = way.of.is_some_and(|name| SCHEMA["$defs"][name]["oneOf"].is_array());
-            let mut each = |key: &str| self.collect_forms(&format!("{path}.*"), &way.shape[key]).into_iter();
+            let mut each = |key: &str| self.collect_syntax_forms(&format!("{path}.*"), &way.shape[key]).into_iter();
             match kind {
                 "null" => {}
                 "string" | "object" if is_option => forms.extend(self.add_option(path, &way)),
@@ -170,7 +170,7 @@ fn description(shape: &Value) -> String {
 
 /// `None` for a number that is written as a text because it is so long.
 fn type_placeholder(kind: &str, shape: &Value) -> Option<&'static str> {
-    static PATTERNS: LazyLock<[(&str, Value); 4]> = LazyLock::new(|| {
+    static NAMED_STRING_PATTERNS: LazyLock<[(&str, Value); 4]> = LazyLock::new(|| {
         use schemars::schema_for;
         let quantities = [
             ("TIME", schema_for!(Length)),
@@ -185,7 +185,7 @@ fn type_placeholder(kind: &str, shape: &Value) -> Option<&'static str> {
         ("integer", _) => Some("COUNT"),
         ("number", _) => Some("NUMBER"),
         (_, None) => Some("TEXT"),
-        (_, Some(pattern)) => PATTERNS.iter().find(|(_, known)| known == pattern).map(|(name, _)| *name),
+        (_, Some(pattern)) => NAMED_STRING_PATTERNS.iter().find(|(_, known)| known == pattern).map(|(name, _)| *name),
     }
 }
 

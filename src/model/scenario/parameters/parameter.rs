@@ -36,7 +36,7 @@ impl Parameter {
 }
 
 /// What says how long and how exactly to look, and nothing of the organisation.
-pub(in crate::scenario) const NO_ASSUMPTIONS: [&str; 7] =
+pub(in crate::scenario) const RUN_CONTROL_KEYS: [&str; 7] =
     ["schema", "horizon", "tick", "warm_up", "report_every", "replicates", "seed"];
 
 impl Scenario {
@@ -46,9 +46,9 @@ impl Scenario {
     /// Everything that is wrong with the file or an edit.
     pub(crate) fn parameters(&self, path: &Path, sets: &[(String, String)]) -> Result<Vec<Parameter>, Problems> {
         let resolved = Document::parse(&self.name, &self.resolved)?;
-        authored(path, sets, |author| {
+        with_authored_document(path, sets, |author| {
             let mut numbers = Vec::new();
-            for (key, node) in in_order(&resolved.root).filter(|(key, _)| !NO_ASSUMPTIONS.contains(&key.get_ref().as_ref())) {
+            for (key, node) in in_order(&resolved.root).filter(|(key, _)| !RUN_CONTROL_KEYS.contains(&key.get_ref().as_ref())) {
                 add_parameters(key.get_ref(), node, author, &mut numbers);
             }
             numbers
@@ -57,7 +57,7 @@ impl Scenario {
 }
 
 /// Asks something of a file as its author wrote it, after the edits.
-pub(in crate::scenario) fn authored<T>(
+pub(in crate::scenario) fn with_authored_document<T>(
     path: &Path,
     sets: &[(String, String)],
     ask: impl FnOnce(&Document) -> T,

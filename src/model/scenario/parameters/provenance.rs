@@ -2,7 +2,7 @@
 
 use crate::scenario::catalogue::{Term, inline};
 use crate::scenario::document::{Document, Node, entries, in_order, name_of};
-use crate::scenario::parameter::{NO_ASSUMPTIONS, authored};
+use crate::scenario::parameter::{RUN_CONTROL_KEYS, with_authored_document};
 use crate::scenario::{BodyKind, Problems, Scenario};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::exit::Takes;
@@ -61,11 +61,11 @@ impl Stipulation {
 
     /// Their values, and whose each is unless `all` with that key have the same: `` `0.3` (board, staff); `0.5` (members) ``.
     pub fn values(alike: &[&Stipulation], all: &[Stipulation]) -> String {
-        Stipulation::values_with(alike, all, |value| format!("`{value}`"), str::to_owned)
+        Stipulation::format_values_with(alike, all, |value| format!("`{value}`"), str::to_owned)
     }
 
     /// As [`Stipulation::values`], with the given formatting of each value and of each list of owners.
-    pub(crate) fn values_with(
+    pub(crate) fn format_values_with(
         alike: &[&Stipulation],
         all: &[Stipulation],
         value: fn(&str) -> String,
@@ -119,11 +119,11 @@ impl Scenario {
         }
         let resolved = Document::parse(&self.name, &text)?;
         let mut found = Vec::new();
-        let is_of_the_model = |key: &str| !NO_ASSUMPTIONS.contains(&key) && !LABEL_KEYS.contains(&key);
+        let is_of_the_model = |key: &str| !RUN_CONTROL_KEYS.contains(&key) && !LABEL_KEYS.contains(&key);
         for (key, node) in in_order(&resolved.root).filter(|(key, _)| is_of_the_model(key.get_ref())) {
             add_leaves(key.get_ref().to_string(), node, &mut found);
         }
-        authored(path, sets, |author| {
+        with_authored_document(path, sets, |author| {
             let stipulation = |(path, term, node): (String, &'static Term, &Node)| {
                 let rows = node.get_ref().as_array().filter(|_| term.name == "members");
                 let (warrant, evidence) =

@@ -33,18 +33,18 @@ pub struct Knob {
 /// out and that one value can fill.
 pub fn knobs(resolved: &str, absent: bool) -> Vec<Knob> {
     let said: Value = toml::from_str(resolved).expect("a resolved scenario is TOML");
-    let mut walk = KnobCollector { absent, found: Vec::new() };
-    walk.visit_value(&SCHEMA, &said, &Location { path: String::new(), places: Vec::new() });
-    walk.found.retain(|knob| !knob.others.is_empty() && !NO_RUN_READS.contains(&knob.path.as_str()));
-    walk.found
+    let mut walk = VariationCollector { includes_absent_keys: absent, variations: Vec::new() };
+    walk.visit_value(&SCHEMA, &said, &Location { path: String::new(), schema_paths: Vec::new() });
+    walk.variations.retain(|knob| !knob.others.is_empty() && !NO_RUN_READS.contains(&knob.path.as_str()));
+    walk.variations
 }
 
 /// Every place of the schema where something other than a text may stand.
 pub fn places() -> Vec<String> {
     let mut places = Vec::new();
-    list(ROOT_DEFINITION, &SCHEMA, &mut places);
+    collect_schema_paths(ROOT_DEFINITION, &SCHEMA, &mut places);
     for (name, shape) in SCHEMA["$defs"].as_object().into_iter().flatten() {
-        list(name, shape, &mut places);
+        collect_schema_paths(name, shape, &mut places);
     }
     places.sort();
     places.dedup();
@@ -52,12 +52,12 @@ pub fn places() -> Vec<String> {
 }
 
 /// Places in the tables of a definition.
-fn list(owner: &str, shape: &'static Value, places: &mut Vec<String>) {
+fn collect_schema_paths(owner: &str, shape: &'static Value, places: &mut Vec<String>) {
     for way in ways(shape).iter().filter(|way| way.of.is_none()) {
         for (key, shape) in way.shape["properties"].as_object().into_iter().flatten() {
             let place = format!("{owner}.{key}");
-            list(&place, shape, places);
-            if is_more_than_text(shape, 0) {
+            collect_schema_paths(&place, shape, places);
+            if has_non_text_values(shape, 0) {
                 places.push(place);
             }
         }
@@ -65,8 +65,8 @@ fn list(owner: &str, shape: &'static Value, places: &mut Vec<String>) {
 }
 
 /// `depth` ends the search in shapes that contain themselves.
-fn is_more_than_text(shape: &'static Value, depth: u8) -> bool {
-    let within = |shape| is_more_than_text(shape, depth + 1);
+fn has_non_text_values(shape: &'static Value, depth: u8) -> bool {
+    let within = |shape| has_non_text_values(shape, depth + 1);
     depth < 8
         && ways(shape).iter().any(|way| match schema_keyword(way.shape, "type") {
             "string" => way.shape.get("pattern").is_some() || !enum_values(way.shape).is_empty(),
@@ -84,35 +84,35 @@ fn is_more_than_text(shape: &'static Value, depth: u8) -> bool {
 struct Location {
     path: String,
     /// Places of the schema, the innermost last.
-    places: Vec<String>,
+    schema_paths: Vec<String>,
 }
 
 impl Location {
     fn child(&self, segment: &str) -> Location {
         let path = if self.path.is_empty() { segment.to_owned() } else { format!("{}.{segment}", self.path) };
-        Location { path, places: self.places.clone() }
+        Location { path, schema_paths: self.schema_paths.clone() }
     }
 
     /// The entry of a table under a key that the schema knows.
     fn field(&self, of: Option<&str>, key: &str) -> Location {
         let mut field = self.child(key);
-        let owner = of.or(self.places.last().map(String::as_str)).unwrap_or(ROOT_DEFINITION);
-        field.places.push(format!("{owner}.{key}"));
+        let owner = of.or(self.schema_paths.last().map(String::as_str)).unwrap_or(ROOT_DEFINITION);
+        field.schema_paths.push(format!("{owner}.{key}"));
         field
     }
 }
 
-struct KnobCollector {
-    absent: bool,
-    found: Vec<Knob>,
+struct VariationCollector {
+    includes_absent_keys: bool,
+    variations: Vec<Knob>,
 }
 
-impl KnobCollector {
+impl VariationCollector {
     fn visit_value(&mut self, shape: &'static Value, value: &Value, at: &Location) {
         let all = ways(shape);
         match value {
             Value::Object(table) => self.visit_table(&all, table, at),
-            Value::Array(list) => self.list(&all, list, at),
+            Value::Array(list) => self.visit_list(&all, list, at),
             Value::String(text) => self.add_knob(at, value, string_variations(&all, text)),
             Value::Number(number) => {
                 let whole = !all.iter().any(|way| schema_keyword(way.shape, "type") == "number");
@@ -140,7 +140,7 @@ impl KnobCollector {
                 None => self.visit_value(&way.shape["additionalProperties"], value, &at.child(key)),
             }
         }
-        if self.absent {
+        if self.includes_absent_keys {
             for (key, shape) in fields.into_iter().flatten().filter(|(key, _)| !table.contains_key(*key)) {
                 let others = values_for_absent_key(&ways(shape));
                 self.add_knob(&at.field(way.of, key), &Value::Null, others);
@@ -163,15 +163,15 @@ impl KnobCollector {
             let mut entries = table.clone();
             entries.insert(keys[from].clone(), Value::from(kept));
             entries.insert(keys[to].clone(), Value::from(grown));
-            let mut places = at.places.clone();
+            let mut schema_paths = at.schema_paths.clone();
             let named = [from, to].into_iter().filter(|idx| !way.shape["properties"][keys[*idx].as_str()].is_null());
-            places.extend(named.filter_map(|idx| at.field(way.of, keys[idx]).places.pop()));
-            let at = Location { path: at.path.clone(), places };
+            schema_paths.extend(named.filter_map(|idx| at.field(way.of, keys[idx]).schema_paths.pop()));
+            let at = Location { path: at.path.clone(), schema_paths };
             self.add_knob(&at, &Value::Object(table.clone()), vec![inline_toml(&Value::Object(entries))]);
         }
     }
 
-    fn list(&mut self, all: &[Way], list: &[Value], at: &Location) {
+    fn visit_list(&mut self, all: &[Way], list: &[Value], at: &Location) {
         let Some(way) = all.iter().find(|way| schema_keyword(way.shape, "type") == "array") else { return };
         let items = ways(&way.shape["items"]);
         let is_number = items.iter().any(|item| schema_keyword(item.shape, "type") == "number");
@@ -196,7 +196,7 @@ impl KnobCollector {
     fn add_knob(&mut self, at: &Location, found: &Value, others: Vec<String>) {
         let found = if found.is_null() { String::new() } else { inline_toml(found) };
         let others = others.into_iter().filter(|other| *other != found).collect();
-        self.found.push(Knob { path: at.path.clone(), found, others, places: at.places.clone() });
+        self.variations.push(Knob { path: at.path.clone(), found, others, places: at.schema_paths.clone() });
     }
 }
 

@@ -11,27 +11,27 @@ use std::ops::Range;
 #[derive(Clone, Debug, Default)]
 pub struct Row {
     /// Its cells in the [`Grid`].
-    cells: Range<u32>,
+    cell_range: Range<u32>,
 }
 
 impl Row {
     /// Returns the number of its cells, blank ones included.
     pub fn width(&self) -> usize {
-        self.cells.len()
+        self.cell_range.len()
     }
 }
 
 /// Byte ranges of a cell in [`Grid::texts`] and in the source. Size limits keep both far below 2^32.
 struct CellRanges {
-    text: Range<u32>,
-    source: Range<u32>,
+    text_range: Range<u32>,
+    source_range: Range<u32>,
 }
 
 /// The cells of a table, without quotes and surrounding blanks.
 #[derive(Default)]
 pub struct Grid {
-    texts: String,
-    cells: Vec<CellRanges>,
+    cell_text_buffer: String,
+    cell_ranges: Vec<CellRanges>,
 }
 
 /// The largest table that is read.
@@ -66,7 +66,7 @@ impl Grid {
         let (mut at, mut first, mut texts_before) = (0, 0, 0);
         loop {
             // The parser would not see a quote after a blank.
-            let is_first = grid.cells.len() == first;
+            let is_first = grid.cell_ranges.len() == first;
             let ends_cell = |c: char| c == char::from(separator) || c == '\n' && !is_first;
             let start = text[at..].find(|c: char| ends_cell(c) || !is_blank(c)).map_or(text.len(), |blanks| at + blanks);
             let (mut result, read, written) = parser.read_field(&text.as_bytes()[start..], &mut buffer);
@@ -85,13 +85,13 @@ impl Grid {
                 _ => return Err(Unreadable::CellTooLong { line: 1 + text[..start].matches('\n').count() }),
             };
             grid.push_cell(&String::from_utf8_lossy(&buffer[..written]), start, &text[start..end]);
-            if grid.cells.len() - first > max.columns {
+            if grid.cell_ranges.len() - first > max.columns {
                 return Err(Unreadable::TooManyColumns);
-            } else if record_end && grid.texts.len() == texts_before {
-                grid.cells.truncate(first);
+            } else if record_end && grid.cell_text_buffer.len() == texts_before {
+                grid.cell_ranges.truncate(first);
             } else if record_end {
-                rows.push(Row { cells: first as u32..grid.cells.len() as u32 });
-                (first, texts_before) = (grid.cells.len(), grid.texts.len());
+                rows.push(Row { cell_range: first as u32..grid.cell_ranges.len() as u32 });
+                (first, texts_before) = (grid.cell_ranges.len(), grid.cell_text_buffer.len());
                 if rows.len() > max.rows {
                     return Err(Unreadable::TooManyRows);
                 } else if first > MAX_CELLS + max.columns {
@@ -102,26 +102,30 @@ impl Grid {
     }
 
     fn push_cell(&mut self, text: &str, start: usize, raw: &str) {
-        let (raw, before) = (raw.trim_end_matches(is_blank), self.texts.len() as u32);
-        self.texts += unguarded(text.trim_matches(is_blank));
+        let (raw, before) = (raw.trim_end_matches(is_blank), self.cell_text_buffer.len() as u32);
+        self.cell_text_buffer += unguarded(text.trim_matches(is_blank));
         let quotes = usize::from(raw.len() > 1 && raw.starts_with('"') && raw.ends_with('"'));
-        let source = (start + quotes) as u32..(start + raw.len() - quotes) as u32;
-        self.cells.push(CellRanges { text: before..self.texts.len() as u32, source });
+        let source_range = (start + quotes) as u32..(start + raw.len() - quotes) as u32;
+        self.cell_ranges.push(CellRanges { text_range: before..self.cell_text_buffer.len() as u32, source_range });
     }
 
     /// Returns the text of a cell; empty beyond the end of its row.
     pub fn text(&self, row: &Row, column: usize) -> &str {
-        if column < row.width() { &self.texts[usize_range(&self.cells[row.cells.start as usize + column].text)] } else { "" }
+        if column < row.width() {
+            &self.cell_text_buffer[usize_range(&self.cell_ranges[row.cell_range.start as usize + column].text_range)]
+        } else {
+            ""
+        }
     }
 
     /// Returns the texts of a row.
     pub fn texts(&self, row: &Row) -> impl Iterator<Item = &str> + Clone {
-        self.cells[usize_range(&row.cells)].iter().map(|cell| &self.texts[usize_range(&cell.text)])
+        self.cell_ranges[usize_range(&row.cell_range)].iter().map(|cell| &self.cell_text_buffer[usize_range(&cell.text_range)])
     }
 
     /// Returns the place of a cell in the source; beyond the end of its row, that of the last cell.
     pub fn span(&self, row: &Row, column: usize) -> Range<usize> {
-        usize_range(&self.cells[row.cells.start as usize + column.min(row.width() - 1)].source)
+        usize_range(&self.cell_ranges[row.cell_range.start as usize + column.min(row.width() - 1)].source_range)
     }
 
     /// Returns the number of cells up to the last one that is not blank.

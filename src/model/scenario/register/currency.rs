@@ -1,7 +1,7 @@
 //! Signs and codes of money that may come before or after an amount.
 
 /// Signs, each with the codes that it can stand for.
-const SIGNS: [(&str, &str); 22] = [
+const CURRENCY_SYMBOLS: [(&str, &str); 22] = [
     ("€", "EUR"),
     ("$", "USD CAD AUD NZD SGD HKD MXN ARS COP"),
     ("£", "GBP"),
@@ -27,7 +27,7 @@ const SIGNS: [(&str, &str); 22] = [
 ];
 
 /// ISO 4217 codes of currencies with at most two decimals, besides those above.
-const CODES: &str = "AED BDT BGN CLP EGP GHS HUF IDR KES MAD MYR PEN PHP PKR RON SAR THB TWD TZS UAH UGX VND XAF XOF ZAR";
+const ISO_CODES: &str = "AED BDT BGN CLP EGP GHS HUF IDR KES MAD MYR PEN PHP PKR RON SAR THB TWD TZS UAH UGX VND XAF XOF ZAR";
 
 /// Currencies and tokens whose amounts may well have three decimals.
 const THREE_DECIMAL_CODES: &str = "BTC ETH DAI USDC USDT SOL DOT ATOM BHD JOD KWD OMR TND";
@@ -44,9 +44,12 @@ impl Currency {
     /// Reads a sign or a code, in any letter case.
     pub fn parse(text: &str) -> Option<Currency> {
         let text = text.strip_suffix('.').unwrap_or(text);
-        let sign = SIGNS.iter().find(|(sign, _)| sign.eq_ignore_ascii_case(text));
-        let mut codes =
-            SIGNS.iter().map(|(_, codes)| *codes).chain([CODES, THREE_DECIMAL_CODES]).flat_map(|codes| codes.split(' '));
+        let sign = CURRENCY_SYMBOLS.iter().find(|(sign, _)| sign.eq_ignore_ascii_case(text));
+        let mut codes = CURRENCY_SYMBOLS
+            .iter()
+            .map(|(_, codes)| *codes)
+            .chain([ISO_CODES, THREE_DECIMAL_CODES])
+            .flat_map(|codes| codes.split(' '));
         let code = || codes.find(|code| code.eq_ignore_ascii_case(text)).map(|codes| Currency { codes, is_sign: false });
         sign.map(|(_, codes)| Currency { codes, is_sign: true }).or_else(code)
     }

@@ -2,10 +2,10 @@
 
 use super::Register;
 use super::cells::Size;
-use super::headers::key;
+use super::headers::normalise_heading;
 use super::layout::Layout;
 use super::number_formats::Figure;
-use crate::scenario::ambiguous_numbers::{in_text, is_counted};
+use crate::scenario::ambiguous_numbers::{find_ambiguity_in_text, is_counted};
 use crate::scenario::problem::{Problem, Problems, Severity};
 use crate::scenario::{CATALOGUE, error_messages};
 use std::ops::Range;
@@ -40,9 +40,9 @@ impl PointTable {
     /// When it cannot be read, or has no rows, a column that is no path, an empty cell or an ambiguous number.
     pub fn read(path: &Path, max_rows: usize, max_columns: usize) -> Result<PointTable, Problems> {
         let (shown, score) = (path.display().to_string(), |cell: &str| usize::from(heading_as_path(cell).is_some()));
-        let mut register = Register::of(Layout::read(path, &shown, &score, Size { rows: max_rows, columns: max_columns })?);
+        let mut register = Register::new(Layout::read(path, &shown, &score, Size { rows: max_rows, columns: max_columns })?);
         let (columns, paths): (Vec<usize>, Vec<Spanned>) = register.path_columns().into_iter().unzip();
-        register.figures.clone_from(&columns);
+        register.number_cols.clone_from(&columns);
         register.check_rows(&columns);
         let counted: Vec<bool> =
             paths.iter().map(|(path, _)| path.split('.').any(|key| is_counted(key) || key == "count")).collect();
@@ -79,13 +79,13 @@ fn heading_as_path(heading: &str) -> Option<String> {
 impl Register {
     /// Returns the columns that are paths, and reports the others.
     fn path_columns(&mut self) -> Vec<(usize, Spanned)> {
-        self.name_index();
+        self.handle_index_column();
         let mut paths: Vec<(usize, Spanned)> = Vec::new();
-        for at in 0..self.columns.len() {
-            let (heading, place) = (self.heading(at), self.heading_place(at));
+        for at in 0..self.names.len() {
+            let (heading, place) = (self.heading(at), self.heading_location(at));
             let is_numbered = || (0..self.n_rows()).all(|row| self.text(row, at).parse::<u64>().is_ok());
             let (severity, message, hint) = match heading_as_path(heading) {
-                _ if heading.is_empty() || self.is_ignored(at) => continue,
+                _ if heading.is_empty() || self.is_column_ignored(at) => continue,
                 Some(path) if paths.iter().all(|(_, (other, _))| *other != path) => {
                     paths.push((at, (path, place.span)));
                     continue;
@@ -93,7 +93,7 @@ impl Register {
                 Some(path) => {
                     (Severity::Error, format!("the path `{path}` appears twice"), "remove one of the two columns".to_owned())
                 }
-                None if RUN_NUMBER_COLUMNS.contains(&key(heading).as_str()) && is_numbered() => (
+                None if RUN_NUMBER_COLUMNS.contains(&normalise_heading(heading).as_str()) && is_numbered() => (
                     Severity::Note,
                     format!("ignoring the column `{heading}`, which numbers the rows"),
                     "remove it to silence this note".to_owned(),
@@ -106,7 +106,7 @@ impl Register {
                     (Severity::Error, format!("expected the path of a scenario key, found the column `{heading}`"), hint)
                 }
             };
-            self.report(None, severity, place, message, &hint);
+            self.add_problem(None, severity, place, message, &hint);
         }
         paths
     }
@@ -115,21 +115,21 @@ impl Register {
     fn cell_as_toml(&mut self, row: usize, column: usize, is_counted: bool) -> Spanned {
         let cell = self.text(row, column).to_owned();
         let truth = BOOLEAN_SPELLINGS.iter().find(|(_, words)| words.split(' ').any(|word| word.eq_ignore_ascii_case(&cell)));
-        if let Some((message, hint)) = in_text("", &cell) {
-            self.report(Some("doubt"), Severity::Warning, self.place(row, column), message, &hint);
+        if let Some((message, hint)) = find_ambiguity_in_text("", &cell) {
+            self.add_problem(Some("doubt"), Severity::Warning, self.place(row, column), message, &hint);
         }
         let percent = cell.strip_suffix('%').and_then(parse_decimal);
         let value = match Figure::read(&cell) {
             _ if cell.is_empty() => {
                 let message = format!("expected a value of `{}`, found none", self.heading(column));
                 let hint = "fill in the cell, or remove the row";
-                self.report(Some("empty"), Severity::Error, self.place(row, column), message, hint);
+                self.add_problem(Some("empty"), Severity::Error, self.place(row, column), message, hint);
                 String::new()
             }
             Some(_) if is_counted => toml_number(&self.number((row, column), "a number", "").unwrap_or_default()),
             // `5m` is five minutes or months as easily as five million.
             Some(_) if !cell.ends_with(['m', 'M']) => {
-                toml_number(&self.plain(&cell).or(parse_decimal(&cell)).unwrap_or_default())
+                toml_number(&self.plain_digits(&cell).or(parse_decimal(&cell)).unwrap_or_default())
             }
             _ if percent.is_some() => format!("\"{}%\"", percent.unwrap_or_default()),
             _ if truth.is_some() => truth.map_or("", |(truth, _)| truth).to_owned(),

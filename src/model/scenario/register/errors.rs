@@ -55,28 +55,28 @@ const MAX_REPORTED_PER_KIND: usize = 3;
 /// The faults of a table. Of each kind only those that can be listed are kept; the others are counted.
 #[derive(Default)]
 pub struct Faults {
-    kept: Vec<Fault>,
-    counts: BTreeMap<&'static str, usize>,
+    reported: Vec<Fault>,
+    counts_by_kind: BTreeMap<&'static str, usize>,
 }
 
 impl Faults {
     /// Records a fault.
     pub fn push(&mut self, fault: Fault) {
-        let count = fault.kind.map(|kind| *self.counts.entry(kind).and_modify(|count| *count += 1).or_insert(1));
+        let count = fault.kind.map(|kind| *self.counts_by_kind.entry(kind).and_modify(|count| *count += 1).or_insert(1));
         if count.is_none_or(|count| count <= MAX_REPORTED_PER_KIND) {
-            self.kept.push(fault);
+            self.reported.push(fault);
         }
     }
 
     /// Returns whether the next fault of this kind would be listed.
     pub fn keeps(&self, kind: Option<&'static str>) -> bool {
-        kind.and_then(|kind| self.counts.get(kind)).is_none_or(|count| *count < MAX_REPORTED_PER_KIND)
+        kind.and_then(|kind| self.counts_by_kind.get(kind)).is_none_or(|count| *count < MAX_REPORTED_PER_KIND)
     }
 
     /// Returns the faults as problems, in the order in which they were found.
     pub fn problems(&self, n_rows: usize) -> Vec<Problem> {
-        let (mut alike, mut problems) = (self.counts.clone(), Vec::new());
-        for Fault { kind, place, message, hint, severity } in &self.kept {
+        let (mut alike, mut problems) = (self.counts_by_kind.clone(), Vec::new());
+        for Fault { kind, place, message, hint, severity } in &self.reported {
             let Some(more) = kind.map_or(Some(0), |kind| alike.get(kind).map(|n| n - 1)) else { continue };
             let throughout = more >= MAX_REPORTED_PER_KIND || (*kind == Some(WIDTH) && more > 0 && more + 1 == n_rows);
             let message = and_alike(message.clone(), if throughout { more } else { 0 });

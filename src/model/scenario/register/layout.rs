@@ -59,16 +59,16 @@ impl Layout {
         let (name, text) = sheets.into_iter().rev().max_by_key(|(_, text)| best_score(text, b',', score)).unwrap_or_default();
         let message = format!("reading the sheet `{name}`, one of {n_sheets}");
         let notes = (n_sheets > 1).then(|| note(message, "to read another, move it to the front or save it alone"));
-        Ok(Layout { is_workbook: true, notes: Vec::from_iter(notes), ..Layout::split(text, b',', shown, score, max)? })
+        Ok(Layout { is_workbook: true, notes: Vec::from_iter(notes), ..Layout::from_delimited(text, b',', shown, score, max)? })
     }
 
     /// Reads a text with plain line feeds.
     pub fn parse(text: String, shown: &str, score: Score, max: Size) -> Result<Layout, Problems> {
         let separator = detect_separator(&text, score);
-        Layout::split(text, separator, shown, score, max)
+        Layout::from_delimited(text, separator, shown, score, max)
     }
 
-    fn split(text: String, separator: u8, shown: &str, score: Score, max: Size) -> Result<Layout, Problems> {
+    fn from_delimited(text: String, separator: u8, shown: &str, score: Score, max: Size) -> Result<Layout, Problems> {
         let source = Arc::new(Source { file: shown.to_owned(), text });
         let problem = |unreadable| unreadable_problem(unreadable, &source, max);
         let (grid, mut rows) =

@@ -54,22 +54,22 @@ pub struct Register {
     /// Whether rows may lack their last blank cells.
     is_workbook: bool,
     /// What each column is read as: its heading in lower case, or the known name that it was recognised as.
-    columns: Vec<String>,
+    names: Vec<String>,
     /// Columns that are skipped in silence: an index, or one in whose place the user chose another.
-    ignored: Vec<usize>,
+    ignored_columns: Vec<usize>,
     /// Columns that are read besides names.
-    figures: Vec<usize>,
+    number_cols: Vec<usize>,
     /// Columns that may hold a member's name, the best first.
     name_columns: Vec<usize>,
     /// The column of Open Collective's profiles, and the rows that share a name but not a profile.
-    profiles: Option<usize>,
-    namesakes: Vec<usize>,
+    profile_column: Option<usize>,
+    same_name_rows: Vec<usize>,
     /// Whether its columns have another program's names.
-    is_export: bool,
+    has_export_headings: bool,
     /// The mark before decimals, where the table shows it.
-    mark: Option<char>,
+    decimal_mark: Option<char>,
     /// By column.
-    decimals: Vec<numbers::Decimals>,
+    decimal_formats: Vec<numbers::DecimalFormat>,
     notes: Vec<Problem>,
     faults: Faults,
 }
@@ -85,42 +85,43 @@ impl Register {
 
     /// Reads a file like [`Register::read`], with the columns that the user has chosen.
     pub fn read_with(path: &Path, shown: &str, known: &[&str], chosen: Chosen) -> Result<Register, Problems> {
-        let layout = Layout::read(path, shown, &|cell| headers::score(cell, known, chosen), MAX_MEMBER_TABLE_SIZE)?;
+        let layout = Layout::read(path, shown, &|cell| headers::match_score(cell, known, chosen), MAX_MEMBER_TABLE_SIZE)?;
         Register::from_member_layout(layout, known, chosen)
     }
 
     /// Reads a text with plain line feeds like [`Register::read`].
     pub fn parse(text: String, shown: &str, known: &[&str]) -> Result<Register, Problems> {
-        let layout = Layout::parse(text, shown, &|cell| headers::score(cell, known, Chosen::NONE), MAX_MEMBER_TABLE_SIZE)?;
+        let layout = Layout::parse(text, shown, &|cell| headers::match_score(cell, known, Chosen::NONE), MAX_MEMBER_TABLE_SIZE)?;
         Register::from_member_layout(layout, known, Chosen::NONE)
     }
 
-    fn of(layout: Layout) -> Register {
+    fn new(layout: Layout) -> Register {
         let Layout { source, grid, header, rows, separator, is_workbook, notes, .. } = layout;
-        let columns = grid.texts(&header).take(grid.filled(&header)).map(str::to_lowercase).collect();
+        let names = grid.texts(&header).take(grid.filled(&header)).map(str::to_lowercase).collect();
         crate::reuse::with_defaults!(Register {
-            source, grid, header, rows, separator, is_workbook, notes, columns;
-            ignored, figures, name_columns, profiles, namesakes, is_export, mark, decimals, faults
+            source, grid, header, rows, separator, is_workbook, notes, names;
+            ignored_columns, number_cols, name_columns, profile_column, same_name_rows, has_export_headings, decimal_mark,
+            decimal_formats, faults
         })
     }
 
     fn from_member_layout(layout: Layout, known: &[&str], chosen: Chosen) -> Result<Register, Problems> {
         let is_recognised = layout.is_recognised;
-        let mut register = Register::of(layout);
-        if !is_recognised && !register.columns.is_empty() && chosen.columns.is_empty() {
+        let mut register = Register::new(layout);
+        if !is_recognised && !register.names.is_empty() && chosen.columns.is_empty() {
             let message = format!("expected columns such as `name` and `tokens`, found `{}`", register.heading(0));
             let hint =
                 format!("the first line names the columns: {}; `{}` chooses others", error_messages::list(known), chosen.example);
-            return Err(register.place_of(&register.header).problem(message).hint(hint).into());
+            return Err(register.row_location(&register.header).problem(message).hint(hint).into());
         }
         register.recognise_columns(known, chosen);
-        let read: Vec<usize> = (0..register.columns.len()).filter(|at| known.contains(&register.columns[*at].as_str())).collect();
-        register.figures = read.iter().copied().filter(|at| register.columns[*at] != "name").collect();
+        let read: Vec<usize> = (0..register.names.len()).filter(|at| known.contains(&register.names[*at].as_str())).collect();
+        register.number_cols = read.iter().copied().filter(|at| register.names[*at] != "name").collect();
         register.name_columns = register.column("name").into_iter().chain(register.address_column()).collect();
         for name in known {
-            if let Some(second) = (0..register.columns.len()).filter(|at| register.columns[*at] == *name).nth(1) {
+            if let Some(second) = (0..register.names.len()).filter(|at| register.names[*at] == *name).nth(1) {
                 let message = format!("expected every column once, found `{name}` twice");
-                register.report_error(register.heading_place(second), message, "remove the column that should not be used");
+                register.report_error(register.heading_location(second), message, "remove the column that should not be used");
             }
         }
         register.check_rows(&read);
@@ -130,10 +131,10 @@ impl Register {
     /// Runs every check of a table of members: sums, names and currencies. `amounts` are the columns that a sum would add up.
     pub fn check_holders(&mut self, amounts: &[usize]) {
         let name = self.column("name");
-        amounts.iter().for_each(|column| self.check_split(*column));
+        amounts.iter().for_each(|column| self.check_split_amounts(*column));
         self.check_members(name, amounts);
-        self.check_last_row(name);
-        let total = (0..self.columns.len()).find(|at| headers::key(self.heading(*at)) == "totalamountdonated");
+        self.check_detached_last_row(name);
+        let total = (0..self.names.len()).find(|at| headers::normalise_heading(self.heading(*at)) == "totalamountdonated");
         match (name, self.column("profile").zip(total)) {
             (Some(name), Some((profile, total))) => self.merge_profiles(name, profile, total),
             (Some(name), None) => self.check_names(name),
@@ -144,12 +145,12 @@ impl Register {
 
     /// The columns by name, each with its place.
     pub fn columns(&self) -> Vec<(String, Place)> {
-        self.columns.iter().enumerate().map(|(at, name)| (name.clone(), self.heading_place(at))).collect()
+        self.names.iter().enumerate().map(|(at, name)| (name.clone(), self.heading_location(at))).collect()
     }
 
     /// Returns the first column that is read as `name`.
     pub fn column(&self, name: &str) -> Option<usize> {
-        self.columns.iter().position(|column| column == name)
+        self.names.iter().position(|column| column == name)
     }
 
     /// How many rows say something.
@@ -174,10 +175,10 @@ impl Register {
 
     /// Where a row stands.
     pub fn place_of_row(&self, row: usize) -> Place {
-        self.place_of(&self.rows[row])
+        self.row_location(&self.rows[row])
     }
 
-    fn place_of(&self, row: &Row) -> Place {
+    fn row_location(&self, row: &Row) -> Place {
         let span = self.grid.span(row, 0).start..self.grid.span(row, self.grid.filled(row) - 1).end;
         Place { source: Arc::clone(&self.source), span }
     }
@@ -187,24 +188,24 @@ impl Register {
         self.grid.text(&self.header, column)
     }
 
-    fn heading_place(&self, column: usize) -> Place {
+    fn heading_location(&self, column: usize) -> Place {
         let span = if self.header.width() == 0 { 0..0 } else { self.grid.span(&self.header, column) };
         Place { source: Arc::clone(&self.source), span }
     }
 
     /// Returns the line of a row in the file, from 1.
-    fn line(&self, row: usize) -> usize {
+    fn line_number(&self, row: usize) -> usize {
         1 + self.source.text[..self.place(row, 0).span.start].matches('\n').count()
     }
 
     /// Notes that a cell is not what is expected there.
     pub fn fault(&mut self, (row, column): (usize, usize), expected: &'static str, hint: &str) {
         let message = format!("expected {expected}, found `{}`", self.text(row, column));
-        self.report(Some(expected), Severity::Error, self.place(row, column), message, hint);
+        self.add_problem(Some(expected), Severity::Error, self.place(row, column), message, hint);
     }
 
     /// Records a problem. `kind` is what it has in common with those of other rows.
-    fn report(&mut self, kind: Option<&'static str>, severity: Severity, place: Place, message: String, hint: &str) {
+    fn add_problem(&mut self, kind: Option<&'static str>, severity: Severity, place: Place, message: String, hint: &str) {
         self.faults.push(Fault { kind, place, message, hint: hint.to_owned(), severity });
     }
 
@@ -215,20 +216,20 @@ impl Register {
 
     /// Records an error that is never grouped with those of other rows.
     fn report_error(&mut self, place: Place, message: String, hint: &str) {
-        self.report(None, Severity::Error, place, message, hint);
+        self.add_problem(None, Severity::Error, place, message, hint);
     }
 
     /// Removes rows, given in ascending order, with a warning that says `why` of each.
-    fn leave_out(&mut self, rows: &[usize], why: &'static str, hint: &str) {
-        self.report_left_out(rows, why, hint);
+    fn drop_rows_and_warn(&mut self, rows: &[usize], why: &'static str, hint: &str) {
+        self.warn_dropped_rows(rows, why, hint);
         self.remove_rows(rows);
     }
 
-    fn report_left_out(&mut self, rows: &[usize], why: &'static str, hint: &str) {
+    fn warn_dropped_rows(&mut self, rows: &[usize], why: &'static str, hint: &str) {
         for &row in rows {
             let column = self.label_column(row, self.column("name"));
             let message = format!("`{}` is ignored: it {why}", self.text(row, column));
-            self.report(Some(why), Severity::Warning, self.place(row, column), message, hint);
+            self.add_problem(Some(why), Severity::Warning, self.place(row, column), message, hint);
         }
     }
 
@@ -247,8 +248,8 @@ impl Register {
         };
         let n_footnotes = (0..self.n_rows()).rev().take_while(is_footnote).count();
         let footnotes = Vec::from_iter(self.n_rows() - n_footnotes..self.n_rows());
-        self.leave_out(&footnotes, "is a footnote", "if it belongs to the table, move it up");
-        let (width, needed) = (self.columns.len(), read.last().filter(|_| !self.is_workbook).map_or(0, |last| last + 1));
+        self.drop_rows_and_warn(&footnotes, "is a footnote", "if it belongs to the table, move it up");
+        let (width, needed) = (self.names.len(), read.last().filter(|_| !self.is_workbook).map_or(0, |last| last + 1));
         for row in 0..self.n_rows() {
             let (cells, filled) = (self.rows[row].width(), self.grid.filled(&self.rows[row]));
             if cells < needed || filled > width {
@@ -260,15 +261,15 @@ impl Register {
                     b',' => "use a decimal point (`30.5`), and put quotes around a cell that contains a comma",
                     _ => "put quotes around a cell that contains the separator",
                 };
-                self.report(Some(WIDTH), Severity::Error, self.place_of_row(row), message, hint);
+                self.add_problem(Some(WIDTH), Severity::Error, self.place_of_row(row), message, hint);
             }
         }
-        let unnamed = (0..width).filter(|at| self.columns[*at].is_empty() && !self.is_ignored(*at));
+        let unnamed = (0..width).filter(|at| self.names[*at].is_empty() && !self.is_column_ignored(*at));
         let mut cells = unnamed.flat_map(|column| (0..self.n_rows()).map(move |row| (row, column)));
         if let Some((row, column)) = cells.find(|(row, column)| !self.text(*row, *column).is_empty()) {
             let message = format!("expected a name above every column, found `{}` in an unnamed column", self.text(row, column));
             self.report_error(self.place(row, column), message, "name the column, or remove it");
         }
-        self.infer_mark();
+        self.infer_decimal_mark();
     }
 }

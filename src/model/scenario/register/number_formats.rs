@@ -84,19 +84,19 @@ impl Figure {
         let plain = if grouped { strip_grouping(&plain, between_thousands)? } else { plain };
         let marks: Vec<char> = plain.chars().filter(|c| !c.is_ascii_digit()).collect();
         match marks.as_slice() {
-            [] => Some(Figure::One(join_parts(&plain, "")?, None)),
+            [] => Some(Figure::One(join_decimal_parts(&plain, "")?, None)),
             [mark @ ('.' | ',')] => {
                 let (whole, fraction) = plain.split_once(*mark)?;
                 let clear = grouped || fraction.len() != 3 || whole.is_empty() || whole.len() > 3 || whole.starts_with('0');
                 match clear {
-                    true => Some(Figure::One(join_parts(whole, fraction)?, Some(*mark))),
+                    true => Some(Figure::One(join_decimal_parts(whole, fraction)?, Some(*mark))),
                     false => Some(Figure::Two(whole.to_owned(), *mark, fraction.to_owned())),
                 }
             }
             [first @ ('.' | ','), between @ .., last @ ('.' | ',')] if between.iter().all(|mark| mark == first) && !grouped => {
                 let (whole, fraction) = if first == last { (plain.as_str(), "") } else { plain.split_once(*last)? };
                 let before_fractions = if *first == '.' { ',' } else { '.' };
-                Some(Figure::One(join_parts(&strip_grouping(whole, |c| c == *first)?, fraction)?, Some(before_fractions)))
+                Some(Figure::One(join_decimal_parts(&strip_grouping(whole, |c| c == *first)?, fraction)?, Some(before_fractions)))
             }
             _ => None,
         }
@@ -128,7 +128,7 @@ fn strip_grouping(text: &str, is_mark: impl Fn(char) -> bool) -> Option<String> 
 }
 
 /// `whole.fraction` in plain digits; `None` without any.
-fn join_parts(whole: &str, fraction: &str) -> Option<String> {
+fn join_decimal_parts(whole: &str, fraction: &str) -> Option<String> {
     match (whole, fraction) {
         ("", "") => None,
         (_, "") => Some(whole.to_owned()),

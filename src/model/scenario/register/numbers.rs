@@ -13,7 +13,7 @@ pub(super) fn is_missing(cell: &str) -> bool {
 
 /// What the numbers with one meaning show of a column's format.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Decimals {
+pub(super) enum DecimalFormat {
     #[default]
     None,
     Some,
@@ -31,19 +31,19 @@ impl Register {
         let is_missing = is_missing(cell);
         if is_missing && !cell.is_empty() {
             let (message, hint) = (format!("reading `{cell}` as an empty cell"), "the member gets its group's value");
-            self.report(Some("missing"), Severity::Note, self.place(row, column), message, hint);
+            self.add_problem(Some("missing"), Severity::Note, self.place(row, column), message, hint);
         }
         is_missing
     }
 
     /// Warns of an amount such as `1,500` that was not quoted, so that its last digits fell into a column of texts.
-    pub(super) fn check_split(&mut self, column: usize) {
+    pub(super) fn check_split_amounts(&mut self, column: usize) {
         let next = |row| self.text(row, column + 1);
         let has_texts = (0..self.n_rows()).any(|row| next(row).contains(char::is_alphabetic));
         let split = (0..self.n_rows()).find(|row| is_thousands(self.text(*row, column), next(*row)));
         if let Some(row) = split.filter(|_| has_texts && self.separator == b',' && !self.is_workbook) {
             let message = format!("`{},{}` is read as two cells", self.text(row, column), next(row));
-            self.report(None, Severity::Warning, self.place(row, column), message, "if it is one number, remove the comma");
+            self.add_problem(None, Severity::Warning, self.place(row, column), message, "if it is one number, remove the comma");
         }
     }
 
@@ -51,18 +51,18 @@ impl Register {
     pub fn number(&mut self, (row, column): (usize, usize), expected: &'static str, hint: &str) -> Option<String> {
         let (cell, at) = (self.text(row, column), (row, column));
         let figure = Figure::read(cell);
-        let number = figure.clone().and_then(|figure| self.disambiguate_figure(figure, cell));
+        let number = figure.clone().and_then(|figure| self.disambiguate_number(figure, cell));
         match (figure, &number) {
-            (Some(Figure::Two(whole, mark, behind)), _) if number.is_none() || self.is_unsettled(at, mark, &behind) => {
+            (Some(Figure::Two(whole, mark, behind)), _) if number.is_none() || self.is_ambiguous_number(at, mark, &behind) => {
                 let hint = format!("write `{whole}{behind}`, or `{whole}.{behind}0` if the last three digits are a fraction");
                 self.fault(at, "an unambiguous number", &hint);
                 return None;
             }
-            (_, None) => self.fault(at, expected, specific_hint(cell, expected).unwrap_or(hint)),
+            (_, None) => self.fault(at, expected, non_numeric_hint(cell, expected).unwrap_or(hint)),
             _ if is_rounded_by_spreadsheet(cell) => {
                 let message = format!("`{cell}` may have been rounded by a spreadsheet");
                 let hint = "if it had more digits, give the column a number format without an exponent, and save it again";
-                self.report(Some("rounded"), Severity::Warning, self.place(row, column), message, hint);
+                self.add_problem(Some("rounded"), Severity::Warning, self.place(row, column), message, hint);
             }
             _ => {}
         }
@@ -70,53 +70,53 @@ impl Register {
     }
 
     /// Returns a cell in plain digits; `None` if it is no number or has two meanings.
-    pub(super) fn plain(&self, cell: &str) -> Option<String> {
-        self.disambiguate_figure(Figure::read(cell)?, cell)
+    pub(super) fn plain_digits(&self, cell: &str) -> Option<String> {
+        self.disambiguate_number(Figure::read(cell)?, cell)
     }
 
-    fn disambiguate_figure(&self, figure: Figure, cell: &str) -> Option<String> {
+    fn disambiguate_number(&self, figure: Figure, cell: &str) -> Option<String> {
         match figure {
             Figure::Two(whole, _, behind) if is_money(cell) => Some(whole + &behind),
-            figure => figure.under(self.mark),
+            figure => figure.under(self.decimal_mark),
         }
     }
 
     /// Returns whether a cell such as `50.000` keeps two meanings although its mark is the table's decimal mark. A fraction needs the
     /// evidence of its own column, and one that ends in a zero needs a column with three decimals. Money has none.
-    fn is_unsettled(&self, (row, column): (usize, usize), mark: char, behind: &str) -> bool {
-        let shown = self.decimals.get(column).copied().unwrap_or_default();
-        self.mark == Some(mark)
+    fn is_ambiguous_number(&self, (row, column): (usize, usize), mark: char, behind: &str) -> bool {
+        let shown = self.decimal_formats.get(column).copied().unwrap_or_default();
+        self.decimal_mark == Some(mark)
             && match is_money(self.text(row, column)) {
-                true => shown != Decimals::None,
-                false => shown < if behind.ends_with('0') { Decimals::Three } else { Decimals::Some },
+                true => shown != DecimalFormat::None,
+                false => shown < if behind.ends_with('0') { DecimalFormat::Three } else { DecimalFormat::Some },
             }
     }
 
     /// Finds the decimal mark from the numbers that have one meaning, if they agree.
-    pub(super) fn infer_mark(&mut self) {
-        let (mut marks, mut decimals) = (Vec::new(), vec![Decimals::None; self.columns.len()]);
-        for (row, column) in (0..self.n_rows()).flat_map(|row| self.figures.iter().map(move |column| (row, *column))) {
+    pub(super) fn infer_decimal_mark(&mut self) {
+        let (mut marks, mut decimals) = (Vec::new(), vec![DecimalFormat::None; self.names.len()]);
+        for (row, column) in (0..self.n_rows()).flat_map(|row| self.number_cols.iter().map(move |column| (row, *column))) {
             if let Some(Figure::One(number, Some(mark))) = Figure::read(self.text(row, column)) {
                 let has_three = number.split_once('.').is_some_and(|(_, fraction)| fraction.len() == 3);
-                decimals[column] = decimals[column].max(if has_three { Decimals::Three } else { Decimals::Some });
+                decimals[column] = decimals[column].max(if has_three { DecimalFormat::Three } else { DecimalFormat::Some });
                 marks.extend((!marks.contains(&mark)).then_some(mark));
             }
         }
-        self.decimals = decimals;
+        self.decimal_formats = decimals;
         if let [first, ..] = marks[..] {
-            self.mark = (marks.len() == 1).then_some(first);
-        } else if let Some((row, column, group)) = self.figures.iter().find_map(|column| self.shows_thousands(*column)) {
-            self.mark = Some(if group == ',' { '.' } else { ',' });
+            self.decimal_mark = (marks.len() == 1).then_some(first);
+        } else if let Some((row, column, group)) = self.number_cols.iter().find_map(|column| self.thousands_mark(*column)) {
+            self.decimal_mark = Some(if group == ',' { '.' } else { ',' });
             let cell = self.text(row, column);
-            let message = format!("reading `{cell}` as {}", self.plain(cell).unwrap_or_default());
+            let message = format!("reading `{cell}` as {}", self.plain_digits(cell).unwrap_or_default());
             let hint = "if its last three digits are a fraction, add a zero to them";
-            self.report(None, Severity::Note, self.place(row, column), message, hint);
+            self.add_problem(None, Severity::Note, self.place(row, column), message, hint);
         }
     }
 
     /// Finds a cell such as `1,500` in a column that also has `250`, and no `2500`. A format with three decimals would write
     /// `250,000`, and one without fixed decimals `1,5`; so the mark groups thousands.
-    fn shows_thousands(&self, column: usize) -> Option<(usize, usize, char)> {
+    fn thousands_mark(&self, column: usize) -> Option<(usize, usize, char)> {
         let (mut found, mut has_small) = (None, false);
         for row in 0..self.n_rows() {
             match Figure::read(self.text(row, column)) {
@@ -131,8 +131,8 @@ impl Register {
 
     /// Reports several currencies in one column, or in a column `currency`: their sum means nothing.
     pub fn check_currencies(&mut self) {
-        let named = self.columns.iter().position(|name| name == "currency").filter(|_| self.column("pledge").is_some());
-        for column in self.figures.clone().into_iter().chain(named) {
+        let named = self.names.iter().position(|name| name == "currency").filter(|_| self.column("pledge").is_some());
+        for column in self.number_cols.clone().into_iter().chain(named) {
             let read = if Some(column) == named { Currency::parse } else { Figure::currency };
             let mut found = (0..self.n_rows()).filter_map(|row| Some((row, read(self.text(row, column))?)));
             let Some((first, currency)) = found.next() else { continue };
@@ -141,7 +141,7 @@ impl Register {
             let message = format!("expected one currency in a column, found `{found}` below `{above}`");
             let severity = if currency.is_sign && other.is_sign { Severity::Error } else { Severity::Warning };
             let hint = "convert all amounts into one currency; Folkmoot does not convert currencies";
-            self.report(None, severity, self.place(row, column), message, hint);
+            self.add_problem(None, severity, self.place(row, column), message, hint);
         }
     }
 }
@@ -153,7 +153,7 @@ fn is_rounded_by_spreadsheet(cell: &str) -> bool {
 }
 
 /// Returns a hint for a cell that is no number, if the cell shows the cause.
-fn specific_hint(cell: &str, expected: &str) -> Option<&'static str> {
+fn non_numeric_hint(cell: &str, expected: &str) -> Option<&'static str> {
     match cell {
         _ if cell.starts_with('#') => Some("the spreadsheet could not compute it: fix the formula, and save again"),
         _ if cell.starts_with('=') => Some("the formula has no stored value: open the file in a spreadsheet, and save it again"),

@@ -1,7 +1,7 @@
 //! Rows that sum up others. A row is left out only if its label and its number agree that it is a sum; either alone is reported.
 
 use super::Register;
-use super::names::MEMBER;
+use super::names::EXPECTED_MEMBER;
 use crate::scenario::problem::Severity;
 
 /// Words that mean a sum, in many languages.
@@ -10,7 +10,7 @@ const TOTAL_WORDS: &str = "total totals subtotal subtotals overall summe summen 
                     toplam итого всего 合計";
 
 /// Words that mean a sum and are also names, or common in names.
-const ALSO_NAMES: &str = "sum sums soma suma somma summa all alle everyone alt";
+const AMBIGUOUS_TOTAL_WORDS: &str = "sum sums soma suma somma summa all alle everyone alt";
 
 /// Words that may accompany one of [`TOTAL_WORDS`] in the label of a row that cannot be a member.
 const TOTAL_QUALIFIERS: &str = "grand sub sous général general supply members votes tokens shares";
@@ -45,8 +45,8 @@ impl RowLabel {
                 RowLabel::Sum
             }
             [word] if is_in(STATISTIC_LABELS, word) => RowLabel::Statistic,
-            [word] if is_in(ALSO_NAMES, word) && !["sum", "all", "alle", "everyone"].contains(&word) => RowLabel::Name,
-            _ if has(TOTAL_WORDS) || has(ALSO_NAMES) => RowLabel::Possible,
+            [word] if is_in(AMBIGUOUS_TOTAL_WORDS, word) && !["sum", "all", "alle", "everyone"].contains(&word) => RowLabel::Name,
+            _ if has(TOTAL_WORDS) || has(AMBIGUOUS_TOTAL_WORDS) => RowLabel::Possible,
             _ => RowLabel::Member,
         }
     }
@@ -56,16 +56,16 @@ impl RowLabel {
 struct Amounts {
     values: Vec<f64>,
     /// The error that rounding to the displayed decimals can add for each row.
-    rounding: f64,
+    round_error: f64,
 }
 
 impl Amounts {
     fn is_sum(&self, row: usize, sum: f64, n_rows: usize) -> bool {
-        sum > 0.0 && (self.values[row] - sum).abs() <= 1e-9 * sum + self.rounding * (n_rows + 1) as f64
+        sum > 0.0 && (self.values[row] - sum).abs() <= 1e-9 * sum + self.round_error * (n_rows + 1) as f64
     }
 
     /// Returns which rows are labelled as sums and equal the members above them, back to an earlier sum, or those below them.
-    fn labelled_sums(&self, labels: &[RowLabel]) -> Vec<bool> {
+    fn find_labelled_sums(&self, labels: &[RowLabel]) -> Vec<bool> {
         let n = labels.len();
         // For each row, the sum and number of the members below it: up to the next label, and in all.
         let mut below = vec![[(0.0, 0); 2]; n];
@@ -98,7 +98,7 @@ impl Amounts {
     }
 
     /// Returns the first row of each block, if the rows fall into blocks whose first row is the sum of the others, as in a pivot table.
-    fn block_heads(&self, rows: &[usize]) -> Vec<usize> {
+    fn leading_subtotal_rows(&self, rows: &[usize]) -> Vec<usize> {
         let (mut heads, mut rest, mut longest) = (Vec::new(), rows, 0);
         while let [head, members @ ..] = rest {
             let mut sum = 0.0;
@@ -132,15 +132,15 @@ impl Register {
         let mut is_sum: Vec<bool> = rows.clone().map(|row| labels[row] == RowLabel::Sum && is_formula(row)).collect();
         let amounts: Vec<Amounts> = amounts.iter().map(|column| self.column_amounts(*column)).collect();
         for column in amounts.iter().filter(|_| labels.iter().any(|label| *label != RowLabel::Member)) {
-            is_sum.iter_mut().zip(column.labelled_sums(&labels)).for_each(|(is_sum, found)| *is_sum |= found);
+            is_sum.iter_mut().zip(column.find_labelled_sums(&labels)).for_each(|(is_sum, found)| *is_sum |= found);
         }
         let is_derived = |row: usize| matches!(labels[row], RowLabel::Sum | RowLabel::Statistic);
         let mut members: Vec<usize> = rows.clone().filter(|row| !is_sum[*row] && !is_derived(*row)).collect();
         let mut suspects = Vec::new();
         for column in &amounts {
-            let first = column.block_heads(&members);
+            let first = column.leading_subtotal_rows(&members);
             members.reverse();
-            let heads = if first.is_empty() { column.block_heads(&members) } else { first };
+            let heads = if first.is_empty() { column.leading_subtotal_rows(&members) } else { first };
             members.reverse();
             let sum = heads.iter().map(|row| column.values[*row]).sum();
             // A grand total that counts every block once confirms them.
@@ -151,30 +151,30 @@ impl Register {
             }
         }
         (1..rows.end).for_each(|row| is_sum[row] |= labels[row] == RowLabel::Statistic && is_sum[row - 1]);
-        self.report_doubts(name, &labels, &is_sum, suspects);
+        self.report_suspect_rows(name, &labels, &is_sum, suspects);
         let sums: Vec<usize> = rows.clone().filter(|row| is_sum[*row]).collect();
         let rejected: Vec<usize> = rows.filter(|row| is_sum[*row] || is_derived(*row)).collect();
-        self.report_left_out(&sums, "is a total of other rows", "if it is a member, give it another name");
+        self.warn_dropped_rows(&sums, "is a total of other rows", "if it is a member, give it another name");
         self.remove_rows(&rejected);
-        self.check_incomplete(name);
+        self.check_incomplete_rows(name);
     }
 
     fn column_amounts(&self, column: usize) -> Amounts {
         let mut decimals = 0;
         let value = |row| {
-            let number = self.plain(self.text(row, column))?;
+            let number = self.plain_digits(self.text(row, column))?;
             decimals = decimals.max(number.split_once('.').map_or(0, |(_, fraction)| fraction.len()));
             number.parse().ok()
         };
         let values = (0..self.n_rows()).map(value).map(|value| value.unwrap_or(0.0)).collect();
-        Amounts { values, rounding: if decimals < 2 { 0.0 } else { (0..decimals.min(20)).fold(0.5, |half, _| half / 10.0) } }
+        Amounts { values, round_error: if decimals < 2 { 0.0 } else { (0..decimals.min(20)).fold(0.5, |half, _| half / 10.0) } }
     }
 
     /// Reports the rows of which only the label, only the number or only the place suggests that they are no members.
-    fn report_doubts(&mut self, name: Option<usize>, labels: &[RowLabel], is_sum: &[bool], suspects: Vec<usize>) {
+    fn report_suspect_rows(&mut self, name: Option<usize>, labels: &[RowLabel], is_sum: &[bool], suspects: Vec<usize>) {
         let mut report = |row: usize, kind, severity, message: &dyn Fn(&str) -> String, hint: &str| {
             let column = self.label_column(row, name);
-            self.report(Some(kind), severity, self.place(row, column), message(self.text(row, column)), hint);
+            self.add_problem(Some(kind), severity, self.place(row, column), message(self.text(row, column)), hint);
         };
         for row in (0..labels.len()).filter(|row| !is_sum[*row] && matches!(labels[*row], RowLabel::Sum | RowLabel::Statistic)) {
             let hint = match labels[row] {
@@ -183,7 +183,7 @@ impl Register {
                 }
                 _ => "remove the row; a member needs another name",
             };
-            report(row, MEMBER, Severity::Error, &|label| format!("expected {MEMBER}, found `{label}`"), hint);
+            report(row, EXPECTED_MEMBER, Severity::Error, &|label| format!("expected {EXPECTED_MEMBER}, found `{label}`"), hint);
         }
         for row in suspects {
             let message = |label: &str| format!("`{label}` equals the sum of the rows next to it, and counts as a member");

@@ -5,12 +5,12 @@ use calamine::{Data, Reader, Sheet, SheetType, SheetVisible, Sheets};
 use std::io::Cursor;
 
 /// Bytes of all parts of a workbook, unpacked.
-const MAX_UNPACKED: u64 = 200_000_000;
+const MAX_UNPACKED_BYTES: u64 = 200_000_000;
 
 /// Bytes of the text of all sheets.
-const MAX_TEXT: usize = 64_000_000;
+const MAX_TEXT_BYTES: usize = 64_000_000;
 
-const TOO_LARGE: &str = "a larger one than can be read";
+const TOO_LARGE_MESSAGE: &str = "a larger one than can be read";
 
 /// Returns whether the bytes begin like a ZIP archive or an old Excel file.
 pub fn is_workbook(bytes: &[u8]) -> bool {
@@ -22,16 +22,16 @@ pub fn sheets(bytes: &[u8]) -> Result<Vec<(String, String)>, &'static str> {
     const DAMAGED_FILE_MESSAGE: &str = "a file that is damaged, protected by a password or of another format";
     if let Ok(mut archive) = zip::ZipArchive::new(Cursor::new(bytes)) {
         let sizes = (0..archive.len()).map(|part| archive.by_index_raw(part).map_or(0, |part| part.size()));
-        if sizes.fold(0, u64::saturating_add) > MAX_UNPACKED {
-            return Err(TOO_LARGE);
+        if sizes.fold(0, u64::saturating_add) > MAX_UNPACKED_BYTES {
+            return Err(TOO_LARGE_MESSAGE);
         }
     }
     let mut workbook = calamine::open_workbook_auto_from_rs(Cursor::new(bytes)).map_err(|_| DAMAGED_FILE_MESSAGE)?;
     let is_shown = |sheet: &&Sheet| (sheet.typ, sheet.visible) == (SheetType::WorkSheet, SheetVisible::Visible);
     let names: Vec<String> = workbook.sheets_metadata().iter().filter(is_shown).map(|sheet| sheet.name.clone()).collect();
-    let (mut sheets, mut room) = (Vec::new(), MAX_TEXT);
+    let (mut sheets, mut remaining_bytes) = (Vec::new(), MAX_TEXT_BYTES);
     for name in names {
-        let mut csv = CsvBuilder { text: String::new(), next: (0, 0), room };
+        let mut csv = CsvBuilder { text: String::new(), cursor: (0, 0), remaining_bytes };
         if let Sheets::Xlsx(workbook) = &mut workbook {
             // Cell by cell: as a range, one stray cell in a far corner would take gigabytes.
             let mut cells = workbook.worksheet_cells_reader(&name).map_err(|_| DAMAGED_FILE_MESSAGE)?;
@@ -46,7 +46,7 @@ pub fn sheets(bytes: &[u8]) -> Result<Vec<(String, String)>, &'static str> {
             let (top, left) = range.start().unwrap_or_default();
             range.used_cells().try_for_each(|(row, column, value)| csv.push((top + row as u32, left + column as u32), value))?;
         }
-        room -= csv.text.len();
+        remaining_bytes -= csv.text.len();
         sheets.extend((!csv.text.is_empty()).then_some((name, csv.text)));
     }
     Ok(sheets)
@@ -55,8 +55,8 @@ pub fn sheets(bytes: &[u8]) -> Result<Vec<(String, String)>, &'static str> {
 struct CsvBuilder {
     text: String,
     /// Row and column at which the text ends.
-    next: (u32, u32),
-    room: usize,
+    cursor: (u32, u32),
+    remaining_bytes: usize,
 }
 
 impl CsvBuilder {
@@ -72,14 +72,14 @@ impl CsvBuilder {
             }
             other => other.to_string().replace(['\n', '\r'], " "),
         };
-        let rows = row.saturating_sub(self.next.0) as usize;
-        let columns = column.saturating_sub(if rows > 0 { 0 } else { self.next.1 }) as usize;
-        if self.text.len() + rows + columns + 2 * cell.len() + 2 > self.room {
-            return Err(TOO_LARGE);
+        let rows = row.saturating_sub(self.cursor.0) as usize;
+        let columns = column.saturating_sub(if rows > 0 { 0 } else { self.cursor.1 }) as usize;
+        if self.text.len() + rows + columns + 2 * cell.len() + 2 > self.remaining_bytes {
+            return Err(TOO_LARGE_MESSAGE);
         }
         self.text.extend(std::iter::repeat_n('\n', rows).chain(std::iter::repeat_n(',', columns)));
         self.text += &if cell.contains([',', '"']) { format!("\"{}\"", cell.replace('"', "\"\"")) } else { cell };
-        self.next = (row, column);
+        self.cursor = (row, column);
         Ok(())
     }
 }

@@ -7,21 +7,21 @@ use crate::scenario::{Kind, Pays, Source};
 use folkmoot_base::rules::admission::Admission;
 
 impl Resolver<'_, '_> {
-    pub(super) fn admission(&mut self, path: &str, kind: &DecisionFile) -> Admission {
-        self.at_least_one(&format!("{path}.open_at_most"), "proposal", kind.open_at_most, "omit the key for no limit");
+    pub(super) fn resolve_admission(&mut self, path: &str, kind: &DecisionFile) -> Admission {
+        self.check_positive(&format!("{path}.open_at_most"), "proposal", kind.open_at_most, "omit the key for no limit");
         Admission {
             brought_by: kind.brought_by.iter().map(|name| self.body_id(&format!("{path}.brought_by"), name)).collect(),
             open_at_most: kind.open_at_most,
-            again_after: kind.again_after.map(|pause| self.period(&format!("{path}.again_after"), pause)),
-            holding: kind.holding.map(|tokens| self.grain.at_least(tokens)),
+            again_after: kind.again_after.map(|pause| self.positive_ticks(&format!("{path}.again_after"), pause)),
+            holding: kind.holding.map(|tokens| self.precision.at_least(tokens)),
             bars_thieves: kind.bars_thieves,
         }
     }
 
     /// Honest streams keep to the rules. An adversary that does not is no mistake of the file: the rule works.
-    pub(super) fn check_admitted(&mut self, kinds: &[Kind], sources: &[Source]) {
+    pub(super) fn check_proposers_admitted(&mut self, kinds: &[Kind], sources: &[Source]) {
         // Where a name has led nowhere, ids mean nothing.
-        if !self.complete || self.problems.iter().any(|problem| problem.severity == super::Severity::Error) {
+        if !self.is_fully_parsed || self.problems.iter().any(|problem| problem.severity == super::Severity::Error) {
             return;
         }
         for source in sources {
@@ -37,10 +37,10 @@ impl Resolver<'_, '_> {
                 let message = format!(
                     "expected `{body}` among the bodies that may propose `{name}`, because stream `{stream}` proposes it"
                 );
-                self.error_with(&format!("decisions.{name}.brought_by"), message, format!("add `\"{body}\"`"));
+                self.error_hint(&format!("decisions.{name}.brought_by"), message, format!("add `\"{body}\"`"));
             } else if !kind.moves_money && source.pays != Pays::Nothing {
                 let message = format!("expected no money to be paid by `{name}`, found stream `{stream}`, which pays");
-                self.error_with(&format!("decisions.{name}.moves_money"), message, "remove `moves_money`");
+                self.error_hint(&format!("decisions.{name}.moves_money"), message, "remove `moves_money`");
             }
         }
     }

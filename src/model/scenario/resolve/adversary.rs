@@ -2,7 +2,7 @@
 
 use super::Resolver;
 use super::names::ADVERSARY;
-use super::stage::Place;
+use super::stage::RuleContext;
 use crate::attack::Context;
 use crate::scenario::file::{AdversaryFile, Length};
 use crate::scenario::{
@@ -14,18 +14,18 @@ use folkmoot_base::units::{BodyId, CellId, GroupId, Money, Ratio, SourceId, Weig
 
 impl Resolver<'_, '_> {
     /// The stream that carries the adversary's proposals. It yields nothing by itself: the plan says when they come.
-    pub(super) fn adversary_source(&mut self, bodies: &[Body], kinds: &[Kind]) -> Option<Source> {
+    pub(super) fn adversary_stream(&mut self, bodies: &[Body], kinds: &[Kind]) -> Option<Source> {
         let adversary = self.file.adversary.as_ref()?;
         let kind = self.kind_id("adversary.kind", &adversary.kind);
-        self.check_law("adversary.risk", adversary.risk.0, f64::INFINITY);
+        self.check_distribution_range("adversary.risk", adversary.risk.0, f64::INFINITY);
         let name = adversary.insiders.group.as_str();
         // What an unknown group means is reported where the insiders are counted.
         let group = self.names.groups.iter().position(|known| known == name).map(GroupId::at);
         let rules = kinds.get(kind.idx());
         let body = rules.zip(group).and_then(|(kind, group)| kind.asked_through(bodies, group));
-        if body.is_none() && group.is_some() && rules.is_some() && self.complete {
+        if body.is_none() && group.is_some() && rules.is_some() && self.is_fully_parsed {
             let message = format!("group `{name}` sits in no body, so the adversary can propose nothing");
-            self.error_with("adversary.insiders.group", message, "give the group `seats`, or name a cell");
+            self.error_hint("adversary.insiders.group", message, "give the group `seats`, or name a cell");
         }
         let cell = self.names.cells.iter().position(|cell| cell == name);
         let pays = cell.map_or(Pays::AtOnce, |cell| Pays::Work(CellId::at(cell)));
@@ -46,38 +46,38 @@ impl Resolver<'_, '_> {
     }
 
     /// The adversary; its stream is the last.
-    pub(super) fn adversary(&mut self, adversary: &AdversaryFile, groups: &[Group], sources: &[Source]) -> Adversary {
+    pub(super) fn resolve_adversary(&mut self, adversary: &AdversaryFile, groups: &[Group], sources: &[Source]) -> Adversary {
         let insiders = &adversary.insiders;
         let group = self.group_id("adversary.insiders.group", &insiders.group);
         let known = self.names.groups.contains(&insiders.group);
         let count = groups.get(group.idx()).map_or(0, |group| group.count);
         let hint = "remove `[adversary]` if everybody is honest";
-        self.at_least_one("adversary.insiders.seats", "insider", Some(insiders.seats), hint);
-        if known && self.complete && insiders.seats > count {
+        self.check_positive("adversary.insiders.seats", "insider", Some(insiders.seats), hint);
+        if known && self.is_fully_parsed && insiders.seats > count {
             let message =
                 format!("expected at most {count} insiders, all of group `{}`, found {}", insiders.group, insiders.seats);
-            self.error("adversary.insiders.seats", message);
+            self.report_error("adversary.insiders.seats", message);
         }
         if adversary.plan.is_empty() {
             let hint = "add a move, as in `plan = [{ self_deal = { share_of_pool = \"5%\", every = \"60 days\" } }]`";
-            self.error_with("adversary.plan", "an adversary without a plan does nothing", hint);
+            self.error_hint("adversary.plan", "an adversary without a plan does nothing", hint);
         }
-        self.above_zero("adversary.discovery", adversary.discovery);
-        if self.complete && self.file.captured == CaptureConditions::default() {
+        self.check_nonzero_duration("adversary.discovery", adversary.discovery);
+        if self.is_fully_parsed && self.file.captured == CaptureConditions::default() {
             let hint = "add `[captured]` with `by_harm = true`, `by_control = \"90 days\"` or `drained_above = \"10%\"`";
             self.warn("adversary", "there is an adversary, but nothing counts as capture", hint);
         }
         let mut plan = adversary.plan.clone();
         for (at, step) in plan.iter_mut().enumerate() {
             let path = format!("adversary.plan.{at}.{}", step.key());
-            step.settle(&mut Place { path, resolver: self });
+            step.settle(&mut RuleContext { path, resolver: self });
         }
         let source = SourceId::at(sources.len().saturating_sub(1));
         Adversary { insiders: (group, insiders.seats), source, plan, budget: adversary.budget, discovery: adversary.discovery }
     }
 
     /// What attacking costs: never nothing.
-    pub(super) fn prices(&mut self) -> Prices {
+    pub(super) fn resolve_attack_prices(&mut self) -> Prices {
         let prices = self.file.prices.clone().unwrap_or_default();
         let usual = [("insider", prices.insider), ("request", prices.request), ("bribe", prices.bribe)];
         let mut all: Vec<(String, Price)> = usual.map(|(key, price)| (format!("prices.{key}"), price)).into();
@@ -88,7 +88,7 @@ impl Resolver<'_, '_> {
         }
         for (path, price) in all {
             if matches!(price, Price::Sum(Money(0)) | Price::Share(Ratio { num: 0, .. })) {
-                self.error_with(
+                self.error_hint(
                     &path,
                     "expected a price above 0, found 0",
                     "a free action could be repeated without limit: try `{ sum = 1 }`",
@@ -99,22 +99,22 @@ impl Resolver<'_, '_> {
     }
 
     /// Whether anybody can capture the organisation, and when that counts.
-    pub(super) fn check_captured(&mut self) {
+    pub(super) fn check_capture_criteria(&mut self) {
         let captured = &self.file.captured;
-        if self.complete && self.file.adversary.is_none() && *captured != CaptureConditions::default() {
+        if self.is_fully_parsed && self.file.adversary.is_none() && *captured != CaptureConditions::default() {
             let hint = "describe one under `[adversary]`, or remove `[captured]`";
             self.warn("captured", "nobody can capture anything: there is no adversary", hint);
         }
         if let Some(period) = captured.by_control {
-            self.period("captured.by_control", period);
+            self.positive_ticks("captured.by_control", period);
         }
     }
 }
 
-impl Context for Place<'_, '_, '_> {
+impl Context for RuleContext<'_, '_, '_> {
     fn check_moment(&mut self, key: &str, from: Length) {
         let horizon = self.resolver.file.horizon;
-        if self.resolver.complete && from.0 >= horizon.0 && horizon.0 > 0 {
+        if self.resolver.is_fully_parsed && from.0 >= horizon.0 && horizon.0 > 0 {
             let message = format!("this move never happens: the run ends after {horizon}, and the move starts after {from}");
             self.warn(key, &message, "start it earlier, or make the horizon longer");
         }
@@ -130,7 +130,7 @@ impl Context for Place<'_, '_, '_> {
         let kinds = file.decisions.0.iter().filter(|(name, _)| file.adversary.as_ref().is_some_and(|own| own.kind == *name));
         let limits = kinds.flat_map(|(_, kind)| &kind.route).filter_map(|stage| stage.name.as_deref().zip(stage.when.cost_above));
         let found = limits.clone().find(|(name, _)| *name == stage);
-        if found.is_none() && self.resolver.complete {
+        if found.is_none() && self.resolver.is_fully_parsed {
             let hint = error_messages::nearest_or_all(stage, &limits.map(|(name, _)| name).collect::<Vec<&str>>());
             let hint = hint
                 .unwrap_or_else(|| "this kind of decision has no such stage: use `self_deal`, which takes any `sum`".to_owned());
@@ -143,10 +143,10 @@ impl Context for Place<'_, '_, '_> {
         if votes.0 == 0 {
             self.refuse(key, "expected a number of votes above 0, found 0", "");
         }
-        self.resolver.grain.at_least(votes)
+        self.resolver.precision.at_least(votes)
     }
 
     fn check_money(&mut self, key: &str, money: Money) {
-        self.resolver.check_most(&self.at(key), Distribution::Fixed(money.major()), 1.0);
+        self.resolver.check_max_amount(&self.at(key), Distribution::Fixed(money.major()), 1.0);
     }
 }

@@ -9,36 +9,36 @@ use folkmoot_base::units::{GroupId, Ratio};
 
 impl Resolver<'_, '_> {
     /// Bodies of the file, then one per cell.
-    pub(super) fn bodies(&mut self) -> Vec<Body> {
+    pub(super) fn resolve_bodies(&mut self) -> Vec<Body> {
         let file = self.file;
         let mut bodies = Vec::new();
         for (name, body) in &file.bodies.0 {
-            let meets = self.meetings(&format!("bodies.{name}.meets"), body.meets.as_ref());
-            let made = self.body(name, body.kind, meets);
-            let federation = body.federation.as_ref().map(|federation| self.federation(name, federation, &made.groups));
-            let drawn = body.drawn.as_ref().map(|drawn| self.drawn(name, drawn, body));
-            let elected = body.elected.as_ref().map(|elected| self.elected(name, elected));
+            let meets = self.resolve_meetings(&format!("bodies.{name}.meets"), body.meets.as_ref());
+            let made = self.resolve_body(name, body.kind, meets);
+            let federation = body.federation.as_ref().map(|federation| self.resolve_federation(name, federation, &made.groups));
+            let drawn = body.drawn.as_ref().map(|drawn| self.resolve_panel_size(name, drawn, body));
+            let elected = body.elected.as_ref().map(|elected| self.resolve_election(name, elected));
             bodies.push(Body { federation, drawn, elected, ..made });
         }
         for (name, cell) in &file.cells.0 {
-            let meets = self.meetings(&format!("cells.{name}.meets"), cell.meets.as_ref());
-            bodies.push(self.body(name, BodyKind::Cell, meets));
+            let meets = self.resolve_meetings(&format!("cells.{name}.meets"), cell.meets.as_ref());
+            bodies.push(self.resolve_body(name, BodyKind::Cell, meets));
         }
         bodies
     }
 
-    fn body(&mut self, name: &str, kind: BodyKind, meets: Option<Meetings>) -> Body {
+    fn resolve_body(&mut self, name: &str, kind: BodyKind, meets: Option<Meetings>) -> Body {
         let seated = self.file.people.0.iter().map(|(group, people)| (group, people.seats.iter().any(|seat| seat == name)));
         let own = self.file.cells.0.iter().map(|(cell, _)| (cell, cell == name));
         let groups: Vec<GroupId> = seated.chain(own).zip(0..).filter(|((_, sits), _)| *sits).map(|(_, id)| GroupId(id)).collect();
-        if groups.is_empty() && self.complete {
+        if groups.is_empty() && self.is_fully_parsed {
             let hint = format!("give a group `seats = [\"{name}\"]`, or remove the body");
             self.warn(&format!("bodies.{name}"), format!("body `{name}` has no seats"), hint);
         }
         Body { name: name.to_owned(), key: Key::of(name), kind, groups, meets, federation: None, drawn: None, elected: None }
     }
 
-    fn federation(&mut self, body: &str, federation: &Federation<ByName<Ratio>>, groups: &[GroupId]) -> Federation {
+    fn resolve_federation(&mut self, body: &str, federation: &Federation<ByName<Ratio>>, groups: &[GroupId]) -> Federation {
         let shares = match federation {
             Federation::Equal => return Federation::Equal,
             Federation::Proportional => return Federation::Proportional,
@@ -53,21 +53,21 @@ impl Resolver<'_, '_> {
                 Some(place) => parts[place] = *share,
                 None => {
                     let hint = format!("give it `seats = [\"{body}\"]`, or remove it here");
-                    self.error_with(&format!("{path}.{name}"), format!("group `{name}` has no seats in `{body}`"), hint);
+                    self.error_hint(&format!("{path}.{name}"), format!("group `{name}` has no seats in `{body}`"), hint);
                 }
             }
         }
-        if self.complete {
-            self.check_sum(&path, parts.iter().copied());
+        if self.is_fully_parsed {
+            self.check_shares_sum(&path, parts.iter().copied());
         }
         Federation::Shares(parts)
     }
 
-    fn meetings(&mut self, path: &str, meets: Option<&Meetings<Length>>) -> Option<Meetings> {
+    fn resolve_meetings(&mut self, path: &str, meets: Option<&Meetings<Length>>) -> Option<Meetings> {
         let meets = meets?;
-        self.at_least_one(&format!("{path}.slots"), "slot", meets.slots, "omit `slots` for meetings without a limit");
+        self.check_positive(&format!("{path}.slots"), "slot", meets.slots, "omit `slots` for meetings without a limit");
         Some(Meetings {
-            every: self.period(&format!("{path}.every"), meets.every),
+            every: self.positive_ticks(&format!("{path}.every"), meets.every),
             attendance: meets.attendance,
             slots: meets.slots,
             quorum: meets.quorum,

@@ -22,7 +22,7 @@ pub fn fill(file: &mut ScenarioFile) {
     if file.value.reference_cost.is_none() {
         file.value.reference_cost = Some(Positive(reference_cost(file)));
     }
-    fill_stages(file);
+    fill_stage_defaults(file);
 }
 
 fn reference_cost(file: &ScenarioFile) -> f64 {
@@ -31,7 +31,7 @@ fn reference_cost(file: &ScenarioFile) -> f64 {
     median_of_mixture(&work.chain(streams).collect::<Vec<_>>()).unwrap_or(1.0)
 }
 
-fn fill_stages(file: &mut ScenarioFile) {
+fn fill_stage_defaults(file: &mut ScenarioFile) {
     let bodies = file.bodies.0.iter().filter(|(_, body)| body.meets.is_some()).map(|(name, _)| name.clone());
     let cells = file.cells.0.iter().filter(|(_, cell)| cell.meets.is_some()).map(|(name, _)| name.clone());
     let all_cells = !file.cells.0.is_empty() && file.cells.0.iter().all(|(_, cell)| cell.meets.is_some());
@@ -41,7 +41,7 @@ fn fill_stages(file: &mut ScenarioFile) {
         if stage.at.is_none() && stage.is_talked_over() && stage.decider().is_some_and(meets) {
             stage.at = Some(AtFile::Meeting);
         }
-        if stage.judging.is_none() && stage.judge().is_some_and(|judge| !meets(judge)) {
+        if stage.judging.is_none() && stage.judging_body().is_some_and(|judge| !meets(judge)) {
             stage.judging = Some(file.judging);
         }
     }
@@ -49,7 +49,7 @@ fn fill_stages(file: &mut ScenarioFile) {
 
 impl StageFile {
     /// The body that judges objections, as the file calls it; `None` if nobody does.
-    pub(super) fn judge(&self) -> Option<&str> {
+    pub(super) fn judging_body(&self) -> Option<&str> {
         match self.judged_by() {
             "nobody" => None,
             "other_members" => self.decider(),

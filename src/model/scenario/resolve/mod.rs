@@ -47,11 +47,11 @@ struct Resolver<'a, 't> {
     document: &'a Document<'t>,
     file: &'a ScenarioFile,
     names: Symbols,
-    clockwork: Clockwork,
-    grain: Grain,
+    durations: Clockwork,
+    precision: Grain,
     problems: Vec<Problem>,
     /// Whether all of the file could be read: what counts members or streams is only checked then.
-    complete: bool,
+    is_fully_parsed: bool,
 }
 
 /// What the filled file means, and what is wrong with it. `complete` tells whether all of it could be read.
@@ -62,17 +62,25 @@ pub fn resolve(
     complete: bool,
     results: &Tables,
 ) -> (Scenario, Vec<Problem>) {
-    let clockwork = Clockwork::new(file.tick);
+    let durations = Clockwork::new(file.tick);
     let names = Symbols::of(document);
-    let mut resolver = Resolver { document, file, names, clockwork, grain: Grain::default(), problems: Vec::new(), complete };
-    resolver.check_columns(results);
-    resolver.check_names();
-    let mut scenario = resolver.scenario(name);
-    resolver.check_whole(&scenario);
-    let Resolver { clockwork, mut problems, .. } = resolver;
-    problems.extend(clockwork.problems(document));
+    let mut resolver = Resolver {
+        document,
+        file,
+        names,
+        durations,
+        precision: Grain::default(),
+        problems: Vec::new(),
+        is_fully_parsed: complete,
+    };
+    resolver.check_column_names(results);
+    resolver.check_name_conflicts();
+    let mut scenario = resolver.resolve_scenario(name);
+    resolver.check_whole_scenario(&scenario);
+    let Resolver { durations, mut problems, .. } = resolver;
+    problems.extend(durations.problems(document));
     if complete && problems.iter().all(|problem| problem.severity == Severity::Warning) {
-        scenario.demand = Demand::of(&scenario, (results.n_series)(&scenario));
+        scenario.demand = Demand::from_scenario(&scenario, (results.n_series)(&scenario));
         scenario.too_large = size_limit::too_large(document, file, &scenario).map(Box::new);
     }
     if scenario.organisation.leverage.measured {
@@ -84,18 +92,18 @@ pub fn resolve(
 }
 
 impl Resolver<'_, '_> {
-    fn scenario(&mut self, name: &str) -> Scenario {
+    fn resolve_scenario(&mut self, name: &str) -> Scenario {
         let file = self.file;
-        self.grain = self.grain();
-        let groups = self.groups();
-        let bodies = self.bodies();
-        let cells = self.cells();
-        let kinds = self.kinds(&bodies, &groups);
-        self.check_trusts(&groups, &kinds);
-        self.check_turnouts(&groups, &bodies, &kinds);
-        let sources = self.sources(&bodies, &kinds);
-        self.check_admitted(&kinds, &sources);
-        let organisation = self.organisation(&groups, &sources);
+        self.precision = self.choose_weight_precision();
+        let groups = self.resolve_groups();
+        let bodies = self.resolve_bodies();
+        let cells = self.resolve_cells();
+        let kinds = self.resolve_decision_kinds(&bodies, &groups);
+        self.check_unused_trust(&groups, &kinds);
+        self.check_unused_turnout(&groups, &bodies, &kinds);
+        let sources = self.resolve_streams(&bodies, &kinds);
+        self.check_proposers_admitted(&kinds, &sources);
+        let organisation = self.resolve_organisation(&groups, &sources);
         Scenario {
             unmoved: None,
             demand: Demand::default(),
@@ -109,19 +117,19 @@ impl Resolver<'_, '_> {
             seed: file.seed.0,
             replicates: file.replicates,
             clock: Clock { tick_ms: file.tick.0.max(1) },
-            horizon: self.clockwork.ticks("horizon", file.horizon),
-            warm_up: self.clockwork.ticks("warm_up", file.warm_up),
-            report_every: self.clockwork.ticks("report_every", file.report_every),
+            horizon: self.durations.ticks("horizon", file.horizon),
+            warm_up: self.durations.ticks("warm_up", file.warm_up),
+            report_every: self.durations.ticks("report_every", file.report_every),
             people_fixed: file.draw_people == DrawPeople::Once,
-            judging: self.clockwork.ticks("judging", file.judging),
-            space: self.space(),
+            judging: self.durations.ticks("judging", file.judging),
+            space: self.resolve_issue_space(),
             value: file.value.clone(),
             hours: file.hours.clone(),
             organisation,
-            constituents: self.constituents(),
+            constituents: self.resolve_constituents(),
             groups,
-            per_token: self.grain.per_token(),
-            per_hundredth: self.grain.per_hundredth,
+            per_token: self.precision.per_token(),
+            per_hundredth: self.precision.per_hundredth,
             bodies,
             cells,
             sources,
@@ -130,60 +138,60 @@ impl Resolver<'_, '_> {
         }
     }
 
-    fn space(&mut self) -> Space {
+    fn resolve_issue_space(&mut self) -> Space {
         let Space { axes, ref course, ref purpose, purpose_drift, step_share, step_noise } = self.file.space;
         if axes == 0 || axes as usize > MAX_AXES {
-            self.error("space.axes", format!("expected 1 to {MAX_AXES} axes, found {axes}"));
+            self.report_error("space.axes", format!("expected 1 to {MAX_AXES} axes, found {axes}"));
         }
-        let (course, purpose) = (self.point("space.course", course), self.point("space.purpose", purpose));
+        let (course, purpose) = (self.resolve_position("space.course", course), self.resolve_position("space.purpose", purpose));
         Space { axes, course, purpose, purpose_drift, step_share, step_noise }
     }
 
     /// A point in issue space; axes left out are 0.
-    fn point(&mut self, path: &str, numbers: &[Number]) -> Point {
+    fn resolve_position(&mut self, path: &str, numbers: &[Number]) -> Point {
         let axes = self.file.space.axes as usize;
         if numbers.len() > axes && axes > 0 {
-            self.error(path, format!("expected at most {axes} numbers, one for each axis, found {}", numbers.len()));
+            self.report_error(path, format!("expected at most {axes} numbers, one for each axis, found {}", numbers.len()));
         }
         std::array::from_fn(|axis| numbers.get(axis).map_or(0.0, |number| number.0))
     }
 
     /// What concerns the file as a whole.
-    fn check_whole(&mut self, scenario: &Scenario) {
+    fn check_whole_scenario(&mut self, scenario: &Scenario) {
         let file = self.file;
-        self.above_zero("tick", file.tick);
-        self.above_zero("report_every", file.report_every);
-        self.at_least_one("replicates", "replicate", Some(file.replicates), "");
+        self.check_nonzero_duration("tick", file.tick);
+        self.check_nonzero_duration("report_every", file.report_every);
+        self.check_positive("replicates", "replicate", Some(file.replicates), "");
         if u64::from(file.replicates) > MOST_RUNS {
             let message = format!("expected at most {MOST_RUNS} replicates, found {}", file.replicates);
-            self.error_with("replicates", message, "confidence intervals barely narrow beyond a few thousand runs");
+            self.error_hint("replicates", message, "confidence intervals barely narrow beyond a few thousand runs");
         }
         if file.question.trim().is_empty() {
-            self.error("question", "expected a question, found an empty string");
+            self.report_error("question", "expected a question, found an empty string");
         }
         let document = self.document;
         for path in file.without.iter().filter(|path| !document.says(path)) {
-            self.error("without", format!("expected the path of a rule that the file has, found `{path}`"));
+            self.report_error("without", format!("expected the path of a rule that the file has, found `{path}`"));
         }
-        if !self.complete {
+        if !self.is_fully_parsed {
             return;
         }
-        self.check_called(scenario);
-        self.report(scenario.gaps(false));
-        self.above_zero("horizon", file.horizon);
+        self.check_display_names(scenario);
+        self.report_defects(scenario.cost_gap_defects(false));
+        self.check_nonzero_duration("horizon", file.horizon);
         let ScenarioFile { horizon, report_every, warm_up, .. } = file;
         if horizon.0 > 0 && report_every.0 > horizon.0 {
             let found = format!("found the first after {report_every}");
-            self.error("report_every", format!("expected a reporting date within the horizon of {horizon}, {found}"));
+            self.report_error("report_every", format!("expected a reporting date within the horizon of {horizon}, {found}"));
         }
         if horizon.0 > 0 && warm_up.0 >= horizon.0 {
-            self.error("warm_up", format!("expected a warm-up shorter than the horizon of {horizon}, found {warm_up}"));
+            self.report_error("warm_up", format!("expected a warm-up shorter than the horizon of {horizon}, found {warm_up}"));
         }
         if scenario.groups.is_empty() {
-            self.error("people", "expected at least one group or cell, found none");
+            self.report_error("people", "expected at least one group or cell, found none");
         }
         if scenario.kinds.is_empty() {
-            self.error("decisions", "expected at least one kind of decision, found none");
+            self.report_error("decisions", "expected at least one kind of decision, found none");
         }
         if file.adversary.is_none() && scenario.sources.iter().all(|source| source.per_day <= 0.0) {
             let problem = self.document.at("cells", "nothing is ever proposed");
@@ -192,60 +200,60 @@ impl Resolver<'_, '_> {
     }
 
     /// Refuses a number of nothing.
-    fn at_least_one(&mut self, path: &str, what: &str, found: Option<u32>, hint: &str) {
+    fn check_positive(&mut self, path: &str, what: &str, found: Option<u32>, hint: &str) {
         if found == Some(0) {
-            self.refuse(path, format!("expected at least 1 {what}, found 0"), hint);
+            self.reject_key(path, format!("expected at least 1 {what}, found 0"), hint);
         }
     }
 
     /// A length above 0, in ticks.
-    fn period(&mut self, path: &str, length: Length) -> Ticks {
-        self.above_zero(path, length);
-        self.clockwork.ticks(path, length)
+    fn positive_ticks(&mut self, path: &str, length: Length) -> Ticks {
+        self.check_nonzero_duration(path, length);
+        self.durations.ticks(path, length)
     }
 
     /// Refuses a length of zero.
-    fn above_zero(&mut self, path: &str, length: Length) {
+    fn check_nonzero_duration(&mut self, path: &str, length: Length) {
         if length.0 == 0 {
-            self.error(path, "expected a length of time above 0, found 0");
+            self.report_error(path, "expected a length of time above 0, found 0");
         }
     }
 
     /// An error with a way out; an empty one leaves it to the key.
-    fn refuse(&mut self, path: &str, message: impl Into<String>, hint: &str) {
-        if hint.is_empty() { self.error(path, message) } else { self.error_with(path, message, hint) }
+    fn reject_key(&mut self, path: &str, message: impl Into<String>, hint: &str) {
+        if hint.is_empty() { self.report_error(path, message) } else { self.error_hint(path, message, hint) }
     }
 
-    fn error(&mut self, path: &str, message: impl Into<String>) {
+    fn report_error(&mut self, path: &str, message: impl Into<String>) {
         let hint = || way_out(&path.split('.').collect::<Vec<&str>>());
-        self.add(Severity::Error, |document| Problem { hint: hint(), ..document.at(path, message) });
+        self.add_problem(Severity::Error, |document| Problem { hint: hint(), ..document.at(path, message) });
     }
 
-    fn error_with(&mut self, path: &str, message: impl Into<String>, hint: impl Into<String>) {
-        self.add(Severity::Error, |document| document.at(path, message).hint(hint));
+    fn error_hint(&mut self, path: &str, message: impl Into<String>, hint: impl Into<String>) {
+        self.add_problem(Severity::Error, |document| document.at(path, message).hint(hint));
     }
 
     /// Tells of drafting errors that cost nothing to find; the others are looked for by `check` alone.
-    fn report(&mut self, defects: impl IntoIterator<Item = Defect>) {
+    fn report_defects(&mut self, defects: impl IntoIterator<Item = Defect>) {
         for defect in defects {
             match defect.is_fatal {
-                true => self.refuse(&defect.path, defect.message, &defect.hint),
-                false => self.add(Severity::Warning, |document| document.warning(defect)),
+                true => self.reject_key(&defect.path, defect.message, &defect.hint),
+                false => self.add_problem(Severity::Warning, |document| document.warning(defect)),
             }
         }
     }
 
     fn warn(&mut self, path: &str, message: impl Into<String>, hint: impl Into<String>) {
-        self.add(Severity::Warning, |document| document.at(path, message).hint(hint).warning());
+        self.add_problem(Severity::Warning, |document| document.at(path, message).hint(hint).warning());
     }
 
     /// Adds a problem. `make` is not called once the list is full.
-    fn add(&mut self, severity: Severity, make: impl FnOnce(&Document) -> Problem) {
+    fn add_problem(&mut self, severity: Severity, make: impl FnOnce(&Document) -> Problem) {
         report::extend(&mut self.problems, severity, std::iter::once_with(|| make(self.document)));
     }
 
     /// Returns whether no more errors are listed, so that the search for a hint can be skipped.
-    fn is_full(&self) -> bool {
+    fn is_error_list_full(&self) -> bool {
         report::is_full(&self.problems, Severity::Error)
     }
 }

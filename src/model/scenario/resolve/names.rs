@@ -21,9 +21,9 @@ pub struct Symbols {
 }
 
 /// Words that metrics and designs use for groups of their own making.
-const RESERVED_GROUPS: [&str; 3] = ["top", "all", "none"];
+const RESERVED_GROUP_NAMES: [&str; 3] = ["top", "all", "none"];
 /// Words that stand where a body's name may stand.
-const RESERVED_BODIES: [&str; 3] = ["own_cell", "nobody", "other_members"];
+const RESERVED_BODY_NAMES: [&str; 3] = ["own_cell", "nobody", "other_members"];
 
 /// The stream of the adversary's own proposals.
 pub const ADVERSARY: &str = "adversary";
@@ -39,17 +39,17 @@ impl Symbols {
 
 impl Resolver<'_, '_> {
     /// Names that are taken or reserved.
-    pub(super) fn check_names(&mut self) {
+    pub(super) fn check_name_conflicts(&mut self) {
         let document = self.document;
         for section in ["bodies", "cells"] {
-            for name in document.names(section).iter().filter(|name| RESERVED_BODIES.contains(&name.as_str())) {
+            for name in document.names(section).iter().filter(|name| RESERVED_BODY_NAMES.contains(&name.as_str())) {
                 let hint = "`own_cell`, `nobody` and `other_members` are reserved: choose another name";
-                self.error_with(&format!("{section}.{name}"), format!("a body cannot be called `{name}`"), hint);
+                self.error_hint(&format!("{section}.{name}"), format!("a body cannot be called `{name}`"), hint);
             }
         }
         for section in ["proposals", "cells"].into_iter().filter(|section| document.names(section).contains(&ADVERSARY.into())) {
             let hint = "that name is reserved for the adversary's proposals: choose another";
-            self.error_with(&format!("{section}.{ADVERSARY}"), format!("a stream cannot be called `{ADVERSARY}`"), hint);
+            self.error_hint(&format!("{section}.{ADVERSARY}"), format!("a stream cannot be called `{ADVERSARY}`"), hint);
         }
         let clashes = [
             ("people", "group", "its members form a group"),
@@ -60,13 +60,13 @@ impl Resolver<'_, '_> {
             let taken = document.names(section);
             for name in document.names("cells").iter().filter(|name| taken.contains(name)) {
                 let hint = format!("{why} of the cell's name: rename one of the two");
-                self.error_with(&format!("cells.{name}"), format!("the name `{name}` is taken by a {what}"), hint);
+                self.error_hint(&format!("cells.{name}"), format!("the name `{name}` is taken by a {what}"), hint);
             }
         }
     }
 
     /// Names that people use must be for something.
-    pub(super) fn check_called(&mut self, scenario: &Scenario) {
+    pub(super) fn check_display_names(&mut self, scenario: &Scenario) {
         let stages = scenario.kinds.iter().flat_map(|kind| kind.route.iter().map(|stage| stage.name.as_str()));
         let sources = scenario.sources.iter().map(|source| source.name.as_str());
         let own = [&self.names.groups, &self.names.bodies, &self.names.kinds].into_iter().flatten().map(String::as_str);
@@ -74,18 +74,18 @@ impl Resolver<'_, '_> {
         let known: Vec<String> = known.into_iter().map(str::to_owned).collect();
         let file = self.file;
         for name in file.names.keys().filter(|name| !known.contains(name)) {
-            if self.is_full() {
+            if self.is_error_list_full() {
                 return;
             }
             let known: Vec<&str> = known.iter().map(String::as_str).collect();
             let message = format!("there is no group, body, kind of decision or stage `{name}`");
             let hint = error_messages::nearest_or_all(name, &known).unwrap_or_default();
-            self.error_with(&format!("names.{name}"), message, hint);
+            self.error_hint(&format!("names.{name}"), message, hint);
         }
     }
 
     /// Names that would leave a column of the tables with two meanings, or with none.
-    pub(super) fn check_columns(&mut self, results: &Tables) {
+    pub(super) fn check_column_names(&mut self, results: &Tables) {
         let document = self.document;
         let (mut groups, mut kinds) = (Vec::new(), Vec::new());
         for section in ["people", "cells", "decisions"] {
@@ -94,16 +94,16 @@ impl Resolver<'_, '_> {
             for name in document.names(section) {
                 let path = format!("{section}.{name}");
                 let word = snake_case(&name);
-                if section != "decisions" && RESERVED_GROUPS.contains(&word.as_str()) {
+                if section != "decisions" && RESERVED_GROUP_NAMES.contains(&word.as_str()) {
                     let hint = "`top`, `all` and `none` are reserved: choose another name";
-                    self.error_with(&path, format!("a group cannot be called `{name}`"), hint);
+                    self.error_hint(&path, format!("a group cannot be called `{name}`"), hint);
                 } else if word.is_empty() {
                     let message = format!("expected a name with a letter or digit for use in column names, found `{name}`");
-                    self.error_with(&path, message, "use the letters a to z, digits and `_`");
+                    self.error_hint(&path, message, "use the letters a to z, digits and `_`");
                 } else if let Some(id) = clash(before, &name).filter(|_| !before.contains(&name)) {
                     // A cell and a group of one name are refused below, in words of their own.
                     let message = format!("the name `{name}` would give the column `{id}` two meanings");
-                    self.error_with(&path, message, "column names are built from names in lower case: choose another name");
+                    self.error_hint(&path, message, "column names are built from names in lower case: choose another name");
                 }
                 before.push(name);
             }
@@ -112,17 +112,17 @@ impl Resolver<'_, '_> {
 
     /// The id of a group.
     pub(super) fn group_id(&mut self, path: &str, name: &str) -> GroupId {
-        GroupId::at(self.look_up(path, name, "group", |names| &names.groups))
+        GroupId::at(self.look_up_name(path, name, "group", |names| &names.groups))
     }
 
     /// The id of a cell.
     pub(super) fn cell_id(&mut self, path: &str, name: &str) -> CellId {
-        CellId::at(self.look_up(path, name, "cell", |names| &names.cells))
+        CellId::at(self.look_up_name(path, name, "cell", |names| &names.cells))
     }
 
     /// The id of a body.
     pub(super) fn body_id(&mut self, path: &str, name: &str) -> BodyId {
-        BodyId::at(self.look_up(path, name, "body", |names| &names.bodies))
+        BodyId::at(self.look_up_name(path, name, "body", |names| &names.bodies))
     }
 
     /// The id of a kind of decision.
@@ -130,23 +130,23 @@ impl Resolver<'_, '_> {
         let is_default = path.ends_with(".kind") && !self.document.says(path);
         if let Some(first) = self.names.kinds.first().filter(|_| is_default && self.names.kinds.iter().all(|kind| kind != name)) {
             let hint = format!("specify the kind of decision here, as in `kind = \"{first}\"`");
-            self.refuse(path, format!("there is no kind of decision `{name}`, which is the default of `{path}`"), &hint);
+            self.reject_key(path, format!("there is no kind of decision `{name}`, which is the default of `{path}`"), &hint);
             return KindId::at(0);
         }
-        KindId::at(self.look_up(path, name, "kind of decision", |names| &names.kinds))
+        KindId::at(self.look_up_name(path, name, "kind of decision", |names| &names.kinds))
     }
 
-    fn look_up(&mut self, path: &str, name: &str, what: &str, table: fn(&Symbols) -> &Vec<String>) -> usize {
+    fn look_up_name(&mut self, path: &str, name: &str, what: &str, table: fn(&Symbols) -> &Vec<String>) -> usize {
         let names = table(&self.names);
         if let Some(found) = names.iter().position(|known| known == name) {
             return found;
         }
-        if self.is_full() {
+        if self.is_error_list_full() {
             return 0;
         }
         let names: Vec<&str> = names.iter().map(String::as_str).collect();
         let hint = error_messages::nearest_or_all(name, &names).unwrap_or_default();
-        self.refuse(path, format!("there is no {what} `{name}`"), &hint);
+        self.reject_key(path, format!("there is no {what} `{name}`"), &hint);
         0
     }
 }

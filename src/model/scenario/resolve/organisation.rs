@@ -9,58 +9,58 @@ use folkmoot_base::units::{Ratio, Ticks, Weight};
 
 impl Resolver<'_, '_> {
     /// Everything about money, trust, exit and the adversary.
-    pub(super) fn organisation(&mut self, groups: &[Group], sources: &[Source]) -> Organisation {
+    pub(super) fn resolve_organisation(&mut self, groups: &[Group], sources: &[Source]) -> Organisation {
         let file = self.file;
         self.check_earmarks();
-        self.above_zero("feelings.memory", file.feelings.memory);
-        self.above_zero("leverage.horizon", file.leverage.horizon);
+        self.check_nonzero_duration("feelings.memory", file.feelings.memory);
+        self.check_nonzero_duration("leverage.horizon", file.leverage.horizon);
         if file.vigilance.materiality.num == 0 {
-            self.error("vigilance.materiality", "expected a share above 0, found 0");
+            self.report_error("vigilance.materiality", "expected a share above 0, found 0");
         }
-        self.check_captured();
+        self.check_capture_criteria();
         Organisation {
             exit: match &file.exit {
-                Some(exit) => self.exit(exit, groups),
-                None => self.resigning(),
+                Some(exit) => self.resolve_exit(exit, groups),
+                None => self.resignation_exit_rule(),
             },
-            protest: file.protest.as_ref().map(|protest| self.protest(protest)),
-            reputation: file.reputation.as_ref().map(|reputation| self.reputation(reputation, groups)),
+            protest: file.protest.as_ref().map(|protest| self.resolve_protest(protest)),
+            reputation: file.reputation.as_ref().map(|reputation| self.resolve_reputation(reputation, groups)),
             feelings: file.feelings.clone(),
             vigilance: file.vigilance,
             leverage: file.leverage.clone(),
-            adversary: file.adversary.as_ref().map(|adversary| self.adversary(adversary, groups, sources)),
-            prices: self.prices(),
+            adversary: file.adversary.as_ref().map(|adversary| self.resolve_adversary(adversary, groups, sources)),
+            prices: self.resolve_attack_prices(),
             captured: file.captured,
-            fair: self.fair(groups.len()),
+            fair: self.resolve_fair_shares(groups.len()),
         }
     }
 
     /// When a pledge is paid in.
-    pub(super) fn tranches(&mut self, path: &str, tranches: Option<Tranches>) -> Option<Tranches> {
+    pub(super) fn resolve_tranches(&mut self, path: &str, tranches: Option<Tranches>) -> Option<Tranches> {
         let Tranches { count, every } = tranches?;
-        self.at_least_one(&format!("{path}.count"), "tranche", Some(count), "omit `tranches` to pay everything at the start");
-        self.period(&format!("{path}.every"), every);
+        self.check_positive(&format!("{path}.count"), "tranche", Some(count), "omit `tranches` to pay everything at the start");
+        self.positive_ticks(&format!("{path}.every"), every);
         tranches
     }
 
     /// Money that a cell decides on alone.
-    pub(super) fn budget(&mut self, path: &str, budget: Option<Budget>) -> Option<Budget> {
-        self.period(&format!("{path}.every"), budget?.every);
+    pub(super) fn resolve_budget(&mut self, path: &str, budget: Option<Budget>) -> Option<Budget> {
+        self.positive_ticks(&format!("{path}.every"), budget?.every);
         budget
     }
 
     /// Whoever resigns gives as much notice as anybody does unless the file says otherwise, in whole ticks.
-    fn resigning(&self) -> Exit {
+    fn resignation_exit_rule(&self) -> Exit {
         let ticks = Notice::<Length>::default().length.0.div_ceil(self.file.tick.0.max(1));
         Exit::resigning(Ticks(u32::try_from(ticks).unwrap_or(u32::MAX)))
     }
 
-    fn exit(&mut self, exit: &Exit<Length>, groups: &[Group]) -> Exit {
+    fn resolve_exit(&mut self, exit: &Exit<Length>, groups: &[Group]) -> Exit {
         let pledged = |group: &Group| {
             let never = group.members.iter().all(|member| member.pledge.is_none_or(|pledge| pledge <= 0.0));
             !matches!(group.pledge, Distribution::Fixed(pledge) if pledge <= 0.0) || !never
         };
-        if self.complete && exit.takes != Takes::Nothing && !groups.iter().any(pledged) {
+        if self.is_fully_parsed && exit.takes != Takes::Nothing && !groups.iter().any(pledged) {
             let hint = "give a group a `pledge`, or remove `[exit]`";
             self.warn("exit", "nobody pledges any money, so members who leave get no refund", hint);
         }
@@ -69,31 +69,31 @@ impl Resolver<'_, '_> {
             takes,
             charged,
             paid,
-            notice: Notice { length: self.clockwork.ticks("exit.notice.length", notice.length), retractable: notice.retractable },
-            lock_up: self.clockwork.ticks("exit.lock_up", lock_up),
+            notice: Notice { length: self.durations.ticks("exit.notice.length", notice.length), retractable: notice.retractable },
+            lock_up: self.durations.ticks("exit.lock_up", lock_up),
             penalty,
-            window: window.map(|window| self.window(window)),
+            window: window.map(|window| self.resolve_exit_window(window)),
             bound_by_yes,
-            fork: fork.map(|fork| ForkRight { above: fork.above, window: self.period("exit.fork.window", fork.window) }),
+            fork: fork.map(|fork| ForkRight { above: fork.above, window: self.positive_ticks("exit.fork.window", fork.window) }),
         }
     }
 
-    fn window(&mut self, Window { every, lasts }: Window<Length>) -> Window {
+    fn resolve_exit_window(&mut self, Window { every, lasts }: Window<Length>) -> Window {
         if lasts.0 >= every.0 && every.0 > 0 {
             let message = format!("expected a window shorter than the {every} between windows, found {lasts}");
-            self.error_with("exit.window.lasts", message, "omit `window` if notice can be given on any day");
+            self.error_hint("exit.window.lasts", message, "omit `window` if notice can be given on any day");
         }
-        Window { every: self.period("exit.window.every", every), lasts: self.period("exit.window.lasts", lasts) }
+        Window { every: self.positive_ticks("exit.window.every", every), lasts: self.positive_ticks("exit.window.lasts", lasts) }
     }
 
-    fn reputation(&mut self, reputation: &Reputation<Length>, groups: &[Group]) -> Reputation {
+    fn resolve_reputation(&mut self, reputation: &Reputation<Length>, groups: &[Group]) -> Reputation {
         let members = groups.iter().map(|group| u64::from(group.count)).sum::<u64>().max(1);
         if reputation.start > Weight(u64::MAX / 4 / members) {
             let most = Weight(u64::MAX / 4 / members).votes().floor();
-            self.error("reputation.start", format!("expected at most {most} points, found {}", reputation.start.votes()));
+            self.report_error("reputation.start", format!("expected at most {most} points, found {}", reputation.start.votes()));
         }
         let Reputation { start, per_work, earned_by, fades, every } = *reputation;
-        Reputation { start, per_work, earned_by, fades, every: self.period("reputation.every", every) }
+        Reputation { start, per_work, earned_by, fades, every: self.positive_ticks("reputation.every", every) }
     }
 
     /// An earmark counts under one charging rule only.
@@ -101,14 +101,14 @@ impl Resolver<'_, '_> {
         let file = self.file;
         let counts = file.exit.as_ref().is_some_and(|exit| exit.charged == Charging::Earmarked);
         let marked = file.people.0.iter().find(|(_, group)| group.earmark.is_some());
-        if let Some((name, _)) = marked.filter(|_| !counts && self.complete) {
+        if let Some((name, _)) = marked.filter(|_| !counts && self.is_fully_parsed) {
             let hint = "write `charged = \"earmarked\"` under `[exit]`, or remove `earmark`";
             self.warn(&format!("people.{name}.earmark"), "an earmark has no effect here", hint);
         }
     }
 
     /// One share per group; none at all where the file does not say.
-    fn fair(&mut self, n_groups: usize) -> Vec<f64> {
+    fn resolve_fair_shares(&mut self, n_groups: usize) -> Vec<f64> {
         let fair = &self.file.fair.0;
         if fair.is_empty() {
             return Vec::new();
@@ -120,17 +120,17 @@ impl Resolver<'_, '_> {
                 *own = share.value();
             }
         }
-        self.check_sum("fair", fair.iter().map(|(_, share)| *share));
+        self.check_shares_sum("fair", fair.iter().map(|(_, share)| *share));
         shares
     }
 
     /// Refuses shares of a whole that are more or less than it.
-    pub(super) fn check_sum(&mut self, path: &str, shares: impl Iterator<Item = Ratio>) {
+    pub(super) fn check_shares_sum(&mut self, path: &str, shares: impl Iterator<Item = Ratio>) {
         let total: f64 = shares.map(Ratio::value).sum();
         if (total - 1.0).abs() > 1e-9 {
             // Rounded, so that three tenths read as such.
             let total = (total * 1e6).round() / 1e6;
-            self.error_with(
+            self.error_hint(
                 path,
                 format!("expected shares that add up to 1, found {total}"),
                 "anyone who is not listed gets a share of 0",

@@ -1,7 +1,7 @@
 //! Resolves groups and cell members.
 
 use super::Resolver;
-use super::weight_precision::MOST_PLACES;
+use super::weight_precision::MAX_DECIMALS;
 use crate::scenario::file::{Attention, BenefitsFrom, GroupFile, Law, MemberFile, NonNegative, Traits};
 use crate::scenario::problem::Problem;
 use crate::scenario::{
@@ -13,7 +13,7 @@ use folkmoot_base::units::{GroupId, Money, PartyId, Ratio};
 
 impl Resolver<'_, '_> {
     /// Groups in file order; the members of cells come last.
-    pub(super) fn groups(&mut self) -> Vec<Group> {
+    pub(super) fn resolve_groups(&mut self) -> Vec<Group> {
         let file = self.file;
         let mut groups = Vec::new();
         for (name, group) in &file.people.0 {
@@ -26,7 +26,7 @@ impl Resolver<'_, '_> {
         for (name, cell) in &file.cells.0 {
             groups.push(self.resolve_group(&format!("cells.{name}.people"), name, cell.members, &cell.people, Vec::new()));
         }
-        self.check_doubles();
+        self.check_duplicate_members();
         let mut next = 0_u32;
         for group in &mut groups {
             group.first = PartyId(next);
@@ -36,7 +36,7 @@ impl Resolver<'_, '_> {
     }
 
     /// Groups whose stakes define the truth.
-    pub(super) fn constituents(&mut self) -> Vec<GroupId> {
+    pub(super) fn resolve_constituents(&mut self) -> Vec<GroupId> {
         let named = self.file.constituents.iter().enumerate();
         named.map(|(i, name)| self.group_id(&format!("constituents.{i}"), name)).collect()
     }
@@ -55,8 +55,8 @@ impl Resolver<'_, '_> {
     }
 
     /// Trust that no ballot follows is worth a warning.
-    pub(super) fn check_trusts(&mut self, groups: &[Group], kinds: &[Kind]) {
-        if !self.complete {
+    pub(super) fn check_unused_trust(&mut self, groups: &[Group], kinds: &[Kind]) {
+        if !self.is_fully_parsed {
             return;
         }
         for group in groups {
@@ -72,8 +72,8 @@ impl Resolver<'_, '_> {
     }
 
     /// A turnout that nothing asks for is worth a warning, and so is an edit of an attendance whose place it takes.
-    pub(super) fn check_turnouts(&mut self, groups: &[Group], bodies: &[Body], kinds: &[Kind]) {
-        if !self.complete {
+    pub(super) fn check_unused_turnout(&mut self, groups: &[Group], bodies: &[Body], kinds: &[Kind]) {
+        if !self.is_fully_parsed {
             return;
         }
         let is_called = |at: usize, body: &Body| {
@@ -108,31 +108,31 @@ impl Resolver<'_, '_> {
         match group.count {
             Some(0) => {
                 let hint = "give it a `count` of at least 1, or remove the group";
-                self.error_with(&format!("{path}.count"), format!("group `{name}` has nobody in it"), hint);
+                self.error_hint(&format!("{path}.count"), format!("group `{name}` has nobody in it"), hint);
             }
             Some(count) if !group.members.is_empty() && group.members.len() != count as usize => {
                 let message = format!("expected {} members, one for each row, found {count}", group.members.len());
-                self.error_with(&format!("{path}.count"), message, "remove `count`: it is taken from the number of rows");
+                self.error_hint(&format!("{path}.count"), message, "remove `count`: it is taken from the number of rows");
             }
             Some(_) => {}
-            None if group.table.is_some() || !self.complete => {}
+            None if group.table.is_some() || !self.is_fully_parsed => {}
             None => {
-                self.error_with(path, "missing key `count`", "specify how many members the group has, or list them in a `table`")
+                self.error_hint(path, "missing key `count`", "specify how many members the group has, or list them in a `table`")
             }
         }
         self.check_members(name, group);
-        self.check_fallbacks(path, group);
+        self.check_unused_defaults(path, group);
         for (i, body) in group.seats.iter().enumerate() {
             let seat = format!("{path}.seats.{i}");
             self.body_id(&seat, body);
             if group.seats[..i].contains(body) {
-                self.error(&seat, format!("body `{body}` is listed twice"));
+                self.report_error(&seat, format!("body `{body}` is listed twice"));
             }
         }
     }
 
     /// An edit of what every row says for itself changes nothing.
-    fn check_fallbacks(&mut self, path: &str, group: &GroupFile) {
+    fn check_unused_defaults(&mut self, path: &str, group: &GroupFile) {
         let own: [(&str, fn(&MemberFile) -> bool); 5] = [
             ("attention", |row| row.attention.is_some()),
             ("context", |row| row.context.is_some()),
@@ -150,17 +150,17 @@ impl Resolver<'_, '_> {
     }
 
     fn resolve_group(&mut self, path: &str, name: &str, count: u32, traits: &Traits, members: Vec<Member>) -> Group {
-        let [context, pledge, tokens] = [traits.context, traits.pledge, traits.tokens].map(Law::distribution);
+        let [context, pledge, tokens] = [traits.context, traits.pledge, traits.tokens].map(Law::to_distribution);
         let attention = traits.attention.map_or(Distribution::Fixed(0.0), Attention::per_day);
         let number = |number: Option<NonNegative>| number.map_or(0.0, |number| number.0);
         let purse = number(traits.purse);
-        self.check_law(&format!("{path}.attention"), attention, f64::INFINITY);
-        self.check_law(&format!("{path}.context"), context, 1.0);
-        self.check_law(&format!("{path}.pledge"), pledge, f64::INFINITY);
-        self.check_most(&format!("{path}.pledge"), pledge, count.into());
-        self.check_most(&format!("{path}.purse"), Distribution::Fixed(purse), 1.0);
-        self.check_law(&format!("{path}.tokens"), tokens, f64::INFINITY);
-        self.check_most(&format!("{path}.tokens"), tokens, count.into());
+        self.check_distribution_range(&format!("{path}.attention"), attention, f64::INFINITY);
+        self.check_distribution_range(&format!("{path}.context"), context, 1.0);
+        self.check_distribution_range(&format!("{path}.pledge"), pledge, f64::INFINITY);
+        self.check_max_amount(&format!("{path}.pledge"), pledge, count.into());
+        self.check_max_amount(&format!("{path}.purse"), Distribution::Fixed(purse), 1.0);
+        self.check_distribution_range(&format!("{path}.tokens"), tokens, f64::INFINITY);
+        self.check_max_amount(&format!("{path}.tokens"), tokens, count.into());
         Group {
             name: name.to_owned(),
             key: Key::of(name),
@@ -170,31 +170,31 @@ impl Resolver<'_, '_> {
             turnout: traits.turnout,
             alone: traits.alone == Some(true),
             context,
-            theta: Law::distribution(traits.theta),
+            theta: Law::to_distribution(traits.theta),
             tolerance: number(traits.tolerance),
             alpha: number(traits.alpha),
             rho: number(traits.rho),
             stake: number(traits.stake),
             own_benefit: traits.own_benefit.map_or(0.0, |benefit| benefit.0),
             benefits_from: traits.benefits_from.unwrap_or(BenefitsFrom::OwnCell),
-            ideal: self.point(&format!("{path}.ideal"), traits.ideal.as_deref().unwrap_or_default()),
+            ideal: self.resolve_position(&format!("{path}.ideal"), traits.ideal.as_deref().unwrap_or_default()),
             ideal_spread: number(traits.ideal_spread),
             trust: traits.trust.map(|trust| trust.0),
-            exit_threshold: Law::distribution(traits.exit_threshold),
+            exit_threshold: Law::to_distribution(traits.exit_threshold),
             omega: traits.omega.map_or(0.0, Ratio::value),
             pledge,
-            tranches: self.tranches(&format!("{path}.tranches"), traits.tranches),
+            tranches: self.resolve_tranches(&format!("{path}.tranches"), traits.tranches),
             renewal: traits.renewal.map_or(0.0, |renewal| renewal.0),
             earmark: traits.earmark.as_ref().map(|cell| self.cell_id(&format!("{path}.earmark"), cell)),
             tokens,
-            purse: money(purse),
+            purse: money_from_major_units(purse),
             trusts: Vec::new(),
             members,
         }
     }
 
     /// Refuses more money or tokens than sums can hold, and a law from which that may be drawn: draws end there.
-    pub(super) fn check_most(&mut self, path: &str, law: Distribution, draws: f64) {
+    pub(super) fn check_max_amount(&mut self, path: &str, law: Distribution, draws: f64) {
         let high = law.highest(draws);
         let (message, hint) = match law {
             _ if high <= MOST_MONEY => return,
@@ -206,7 +206,7 @@ impl Resolver<'_, '_> {
                 (format!("expected numbers up to {MOST_MONEY}, {found}"), "`uniform = [low, high]` keeps within its bounds")
             }
         };
-        self.error_with(path, message, hint);
+        self.error_hint(path, message, hint);
     }
 
     /// What is wrong with single members: names, and how their tokens are told.
@@ -220,10 +220,10 @@ impl Resolver<'_, '_> {
         }
         let Some(decimals) = group.decimals else { return };
         let path = format!("people.{name}.decimals");
-        if decimals > MOST_PLACES {
-            self.error(&path, format!("expected at most {MOST_PLACES} decimals, found {decimals}"));
+        if decimals > MAX_DECIMALS {
+            self.report_error(&path, format!("expected at most {MAX_DECIMALS} decimals, found {decimals}"));
         }
-        if group.members.iter().all(|row| row.tokens.is_none()) && self.complete {
+        if group.members.iter().all(|row| row.tokens.is_none()) && self.is_fully_parsed {
             let hint = "`decimals` only applies to `tokens` in a `table` or in `members`: remove it";
             self.warn(&path, "no row has a value for `tokens`", hint);
         }
@@ -237,7 +237,7 @@ impl Resolver<'_, '_> {
     }
 
     /// Warns of names that stand in two groups: whoever is meant, they are two parties.
-    fn check_doubles(&mut self) {
+    fn check_duplicate_members(&mut self) {
         let file = self.file;
         let groups = file.people.0.iter().filter(|(_, group)| !group.members.is_empty());
         if groups.clone().count() < 2 {
@@ -262,7 +262,7 @@ impl Resolver<'_, '_> {
 
     /// An error in a row.
     pub(super) fn error_in_row(&mut self, row: (&str, usize, &MemberFile), key: &str, message: String, hint: &str) {
-        if !self.is_full() {
+        if !self.is_error_list_full() {
             let problem = self.in_row(row, key, message);
             crate::scenario::report::add(&mut self.problems, problem.hint(hint));
         }
@@ -283,12 +283,12 @@ impl Resolver<'_, '_> {
             context: row.context.map(|context| context.value()),
             theta: row.theta.map(|theta| theta.0),
             pledge: row.pledge.map(|pledge| pledge.0),
-            tokens: row.tokens.as_ref().map(|held| self.grain.weight(held, decimals)),
+            tokens: row.tokens.as_ref().map(|held| self.precision.weight(held, decimals)),
         }
     }
 
     /// Refuses a law that can fall below 0 or rise above `top`.
-    pub(super) fn check_law(&mut self, path: &str, law: Distribution, top: f64) {
+    pub(super) fn check_distribution_range(&mut self, path: &str, law: Distribution, top: f64) {
         let (low, high) = match law {
             Distribution::Fixed(value) => (value, value),
             Distribution::Uniform { low, high } => (low, high),
@@ -302,14 +302,14 @@ impl Resolver<'_, '_> {
         let range = if top.is_finite() { format!("between 0 and {top}") } else { "of at least 0".into() };
         let fault = if low < 0.0 { "fall below 0".to_owned() } else { format!("exceed {top}") };
         if let Distribution::Fixed(value) = law {
-            return self.error(path, format!("expected a number {range}, found {value}"));
+            return self.report_error(path, format!("expected a number {range}, found {value}"));
         }
         let message = format!("expected numbers {range}, found a distribution that can {fault}");
-        self.error_with(path, message, "`uniform = [low, high]` keeps within its bounds");
+        self.error_hint(path, message, "`uniform = [low, high]` keeps within its bounds");
     }
 }
 
 /// Money from major units; what sums cannot hold is refused elsewhere.
-pub(super) fn money(major: f64) -> Money {
+pub(super) fn money_from_major_units(major: f64) -> Money {
     Money((major.clamp(0.0, MOST_MONEY) * Money::MAJOR as f64) as u64)
 }

@@ -9,30 +9,30 @@ use folkmoot_base::units::Ratio;
 
 impl Resolver<'_, '_> {
     /// Seals and lengths in ticks. Somebody who leaves must be able to.
-    pub(super) fn protest(&mut self, protest: &ProtestFile) -> Protest {
+    pub(super) fn resolve_protest(&mut self, protest: &ProtestFile) -> Protest {
         let (first, second) = (protest.first_seal, protest.second_seal);
         if first.num == 0 || first.value() >= second.value() {
             let message = format!("expected a first seal above 0 and below the second of {second}, found {first}");
-            self.error("protest.first_seal", message);
+            self.report_error("protest.first_seal", message);
         }
         let waiting = ("protest.withdrawal.shortest", protest.withdrawal.shortest, protest.withdrawal.longest);
         for (path, shortest, longest) in [("protest.shortest", protest.shortest, protest.longest), waiting] {
             if shortest.0 > longest.0 {
                 let message = format!("expected at most `longest` ({longest}), found {shortest}");
-                self.error_with(path, message, "lower `shortest`, or raise `longest`");
+                self.error_hint(path, message, "lower `shortest`, or raise `longest`");
             }
         }
-        if self.file.exit.is_none() && self.complete {
+        if self.file.exit.is_none() && self.is_fully_parsed {
             let hint = "specify under `[exit]` what leaving members may claim";
-            self.error_with("protest", "a protest can end with members leaving, but the scenario has no right to leave", hint);
+            self.error_hint("protest", "a protest can end with members leaving, but the scenario has no right to leave", hint);
         }
         let held = |stage: &crate::scenario::file::StageFile| stage.timelock.as_ref().is_some_and(|lock| lock.held_by_protest);
-        if self.complete && !self.file.decisions.0.iter().any(|(_, kind)| kind.route.iter().any(held)) {
+        if self.is_fully_parsed && !self.file.decisions.0.iter().any(|(_, kind)| kind.route.iter().any(held)) {
             let hint = "give a `timelock` the key `held_by_protest = true`";
             self.warn("protest", "a protest delays no stage", hint);
         }
         let parts = |share: Ratio| share.floor_of(WHOLE) + u64::from(share.strictly_above().is_some());
-        let mut ticks = |key: &str, length: Length| u64::from(self.clockwork.ticks(&format!("protest.{key}"), length).0);
+        let mut ticks = |key: &str, length: Length| u64::from(self.durations.ticks(&format!("protest.{key}"), length).0);
         let config = Config {
             first_seal: parts(first),
             second_seal: parts(second),
@@ -51,7 +51,7 @@ impl Resolver<'_, '_> {
             weighting: Weighting::by(protest.weight),
             margin: protest.margin.0,
             config,
-            rage_quit: self.clockwork.ticks("protest.rage_quit", protest.rage_quit),
+            rage_quit: self.durations.ticks("protest.rage_quit", protest.rage_quit),
         }
     }
 }

@@ -10,7 +10,7 @@ pub fn median_of_mixture(parts: &[(f64, Distribution)]) -> Option<f64> {
     if total <= 0.0 {
         return None;
     }
-    let share_below = |cost: f64| parts.iter().map(|(weight, law)| weight * share_below(law, cost)).sum::<f64>() / total;
+    let share_below = |cost: f64| parts.iter().map(|(weight, law)| weight * cumulative_share(law, cost)).sum::<f64>() / total;
     let mut low = 0.0;
     let mut high = 1.0;
     while share_below(high) < 0.5 && high < 1e300 {
@@ -25,7 +25,7 @@ pub fn median_of_mixture(parts: &[(f64, Distribution)]) -> Option<f64> {
 }
 
 /// The share of draws of at most `x`.
-fn share_below(law: &Distribution, x: f64) -> f64 {
+fn cumulative_share(law: &Distribution, x: f64) -> f64 {
     match *law {
         Distribution::Fixed(value) => f64::from(value <= x),
         Distribution::Uniform { low, high } if high > low => ((x - low) / (high - low)).clamp(0.0, 1.0),

@@ -10,12 +10,12 @@ use folkmoot_base::text;
 use folkmoot_base::units::StageId;
 
 /// Bodies and groups, for checks that count seats.
-pub(super) struct Roster<'a> {
+pub(super) struct Participants<'a> {
     pub bodies: &'a [Body],
     pub groups: &'a [Group],
 }
 
-impl<'a> Roster<'a> {
+impl<'a> Participants<'a> {
     /// The bodies that decide: all cells for `own_cell`.
     pub fn deciding(&self, decider: Decider) -> impl Iterator<Item = &'a Body> {
         let decides = move |(at, body): &(usize, &Body)| match decider {
@@ -42,7 +42,7 @@ impl<'a> Roster<'a> {
         }
     }
 
-    fn meets(&self, decider: Decider) -> bool {
+    fn holds_meetings(&self, decider: Decider) -> bool {
         match decider {
             Decider::Body(id) => self.bodies.get(id.idx()).is_none_or(|body| body.meets.is_some()),
             Decider::OwnCell => self.bodies.iter().filter(|body| body.kind == BodyKind::Cell).all(|body| body.meets.is_some()),
@@ -53,39 +53,39 @@ impl<'a> Roster<'a> {
 
 impl Resolver<'_, '_> {
     /// Kinds of decision in file order.
-    pub(super) fn kinds(&mut self, bodies: &[Body], groups: &[Group]) -> Vec<Kind> {
+    pub(super) fn resolve_decision_kinds(&mut self, bodies: &[Body], groups: &[Group]) -> Vec<Kind> {
         let file = self.file;
-        let seats = Roster { bodies, groups };
-        self.check_panels(&seats);
-        self.check_rounded_of_bodies(&seats);
+        let seats = Participants { bodies, groups };
+        self.check_panel_sizes(&seats);
+        self.check_body_rounding(&seats);
         let mut kinds = Vec::new();
         for (name, kind) in &file.decisions.0 {
             let path = format!("decisions.{name}.route");
             let stages = kind.route.iter().enumerate();
             let route: Route = stages.map(|(i, stage)| self.stage(&format!("{path}.{i}"), stage, &kind.route, &seats)).collect();
             self.check_stage_names(&path, &kind.route);
-            self.check_reached(&path, &route);
-            self.check_ends(&path, &route);
-            let admission = self.admission(&format!("decisions.{name}"), kind);
+            self.check_stages_reachable(&path, &route);
+            self.check_route_terminates(&path, &route);
+            let admission = self.resolve_admission(&format!("decisions.{name}"), kind);
             kinds.push(Kind { name: name.clone(), route, admission, moves_money: kind.moves_money != Some(false) });
         }
         kinds
     }
 
-    fn stage(&mut self, path: &str, stage: &StageFile, route: &[StageFile], seats: &Roster) -> Stage {
-        let mut mechanism = self.mechanism(path, stage).unwrap_or_else(|| Mechanism::Executive(Executive::default()));
-        let decider = self.decider(path, stage, &mechanism);
-        let judge = self.judge(&format!("{path}.{}.judged_by", mechanism.key()), stage.judged_by());
-        self.check_weight(path, &mut mechanism, decider, seats);
-        let guard = self.guard(path, stage);
-        self.check_alone(path, &mechanism, decider, seats);
-        if self.complete {
-            self.check_electors(path, &mechanism, decider, seats);
-            self.check_rounded_of_stage(path, &mechanism, decider, seats);
-            self.check_meets(path, stage, &mechanism, seats.meets(decider));
+    fn stage(&mut self, path: &str, stage: &StageFile, route: &[StageFile], seats: &Participants) -> Stage {
+        let mut mechanism = self.resolve_mechanism(path, stage).unwrap_or_else(|| Mechanism::Executive(Executive::default()));
+        let decider = self.resolve_decider(path, stage, &mechanism);
+        let judge = self.resolve_judge(&format!("{path}.{}.judged_by", mechanism.key()), stage.judged_by());
+        self.resolve_weight(path, &mut mechanism, decider, seats);
+        let guard = self.resolve_stage_guard(path, stage);
+        self.check_single_decider(path, &mechanism, decider, seats);
+        if self.is_fully_parsed {
+            self.check_enough_voters(path, &mechanism, decider, seats);
+            self.check_stage_rounding(path, &mechanism, decider, seats);
+            self.check_meeting_required(path, stage, &mechanism, seats.holds_meetings(decider));
         }
         if stage.judging.is_some() && !matches!(mechanism.asks(), Asks::Objection | Asks::Consent) {
-            self.error_with(
+            self.error_hint(
                 &format!("{path}.judging"),
                 "only objections of an `optimistic` or `consent` stage are judged",
                 "remove `judging`",
@@ -93,10 +93,10 @@ impl Resolver<'_, '_> {
         }
         if stage.at == Some(AtFile::Meeting) && stage.vote.as_ref().is_some_and(|vote| vote.confirm.is_some()) {
             let message = "a meeting settles a vote at once, so it cannot have a confirmation period";
-            self.error_with(&format!("{path}.at"), message, "remove `at`, or remove `confirm`");
+            self.error_hint(&format!("{path}.at"), message, "remove `at`, or remove `confirm`");
         }
         let any_number = "omit `at_a_time` for no limit";
-        self.at_least_one(&format!("{path}.at_a_time"), "at a time", stage.at_a_time, any_number);
+        self.check_positive(&format!("{path}.at_a_time"), "at a time", stage.at_a_time, any_number);
         Stage {
             name: text::name(stage.name.as_deref().unwrap_or_default()),
             guard,
@@ -104,18 +104,18 @@ impl Resolver<'_, '_> {
             at_meeting: stage.at == Some(AtFile::Meeting),
             recuses_proposer: stage.recuse.is_some(),
             at_a_time: stage.at_a_time,
-            one_per: stage.one_per.map(|length| self.period(&format!("{path}.one_per"), length)),
-            lapses_after: stage.lapses_after.map(|length| self.period(&format!("{path}.lapses_after"), length)),
-            judging: stage.judging.map(|length| self.clockwork.ticks(&format!("{path}.judging"), length)),
-            on_pass: self.next(&format!("{path}.on_pass"), &stage.on_pass, route),
-            on_block: self.next(&format!("{path}.on_block"), &stage.on_block, route),
-            on_lapse: self.next(&format!("{path}.on_lapse"), &stage.on_lapse, route),
+            one_per: stage.one_per.map(|length| self.positive_ticks(&format!("{path}.one_per"), length)),
+            lapses_after: stage.lapses_after.map(|length| self.positive_ticks(&format!("{path}.lapses_after"), length)),
+            judging: stage.judging.map(|length| self.durations.ticks(&format!("{path}.judging"), length)),
+            on_pass: self.resolve_transition(&format!("{path}.on_pass"), &stage.on_pass, route),
+            on_block: self.resolve_transition(&format!("{path}.on_block"), &stage.on_block, route),
+            on_lapse: self.resolve_transition(&format!("{path}.on_lapse"), &stage.on_lapse, route),
             mechanism,
             judge,
         }
     }
 
-    fn decider(&mut self, path: &str, stage: &StageFile, mechanism: &Mechanism) -> Decider {
+    fn resolve_decider(&mut self, path: &str, stage: &StageFile, mechanism: &Mechanism) -> Decider {
         match stage.decider() {
             None => Decider::Nobody,
             Some("own_cell") => Decider::OwnCell,
@@ -126,25 +126,25 @@ impl Resolver<'_, '_> {
         }
     }
 
-    fn guard(&mut self, path: &str, stage: &StageFile) -> Guard {
+    fn resolve_stage_guard(&mut self, path: &str, stage: &StageFile) -> Guard {
         let (cost_above, cost_at_most) = (stage.when.cost_above, stage.when.cost_at_most);
         if let (Some(above), Some(at_most)) = (cost_above, cost_at_most)
             && above >= at_most
         {
             let message = format!("no cost is above {} and at most {}", above.major(), at_most.major());
-            self.error_with(&format!("{path}.when"), message, "the stage would never apply: swap the two, or remove one");
+            self.error_hint(&format!("{path}.when"), message, "the stage would never apply: swap the two, or remove one");
         }
         Guard { cost_above, cost_at_most, only_escalated: stage.only.is_some() }
     }
 
-    fn next(&mut self, path: &str, next: &NextFile, route: &[StageFile]) -> Next {
+    fn resolve_transition(&mut self, path: &str, next: &NextFile, route: &[StageFile]) -> Next {
         match next {
             NextFile::Continue => Next::Continue,
             NextFile::Reject => Next::Reject,
             NextFile::Revise { at_most, takes, last } => {
-                self.at_least_one(&format!("{path}.revise.at_most"), "revision", Some((*at_most).into()), "");
-                let takes = self.clockwork.ticks(&format!("{path}.revise.takes"), *takes);
-                let last = last.map_or(takes, |last| self.clockwork.ticks(&format!("{path}.revise.last"), last));
+                self.check_positive(&format!("{path}.revise.at_most"), "revision", Some((*at_most).into()), "");
+                let takes = self.durations.ticks(&format!("{path}.revise.takes"), *takes);
+                let last = last.map_or(takes, |last| self.durations.ticks(&format!("{path}.revise.last"), last));
                 Next::Revise { at_most: *at_most, takes, last }
             }
             NextFile::Escalate(target) => {
@@ -152,7 +152,7 @@ impl Resolver<'_, '_> {
                 let found = names.iter().position(|name| name == target).and_then(|idx| u8::try_from(idx).ok());
                 if found.is_none() {
                     let hint = error_messages::nearest_or_all(target, &names).unwrap_or_default();
-                    self.error_with(&format!("{path}.escalate"), format!("there is no stage `{target}` in this route"), hint);
+                    self.error_hint(&format!("{path}.escalate"), format!("there is no stage `{target}` in this route"), hint);
                 }
                 // Leads out of the route, so that a slip in a name is not also blamed for going round.
                 found.map_or(Next::Reject, |idx| Next::Escalate(StageId(idx)))
@@ -161,38 +161,38 @@ impl Resolver<'_, '_> {
     }
 
     /// What can never come about with the seats and votes that there are.
-    fn check_electors(&mut self, path: &str, mechanism: &Mechanism, decider: Decider, seats: &Roster) {
+    fn check_enough_voters(&mut self, path: &str, mechanism: &Mechanism, decider: Decider, seats: &Participants) {
         let path = format!("{path}.{}", mechanism.key());
-        let electors = self.electors(mechanism, decider, seats);
+        let electors = self.stage_electorate(mechanism, decider, seats);
         if electors.seats == Some(0) {
             let hint = "give a group `seats` in it";
-            self.error_with(&format!("{path}.body"), "this body has no seats, so it can never decide", hint);
+            self.error_hint(&format!("{path}.body"), "this body has no seats, so it can never decide", hint);
         } else {
-            self.report(mechanism.check(&electors).into_iter().map(|defect| defect.within(&path)));
+            self.report_defects(mechanism.check(&electors).into_iter().map(|defect| defect.within(&path)));
         }
     }
 
     /// One member decides alone: of a panel that is drawn, that is one of one.
-    fn check_alone(&mut self, path: &str, mechanism: &Mechanism, decider: Decider, seats: &Roster) {
+    fn check_single_decider(&mut self, path: &str, mechanism: &Mechanism, decider: Decider, seats: &Participants) {
         let Decider::Body(id) = decider else { return };
         let drawn = seats.bodies.get(id.idx()).and_then(|body| body.drawn);
         if mechanism.is_alone() && drawn.is_some_and(|seats| seats > 1) {
             let hint = "draw one: `drawn = { seats = 1 }`";
-            self.error_with(&format!("{path}.{}.body", mechanism.key()), "one member decides here, and the panel has more", hint);
+            self.error_hint(&format!("{path}.{}.body", mechanism.key()), "one member decides here, and the panel has more", hint);
         }
     }
 
-    fn check_meets(&mut self, path: &str, stage: &StageFile, mechanism: &Mechanism, meets: bool) {
+    fn check_meeting_required(&mut self, path: &str, stage: &StageFile, mechanism: &Mechanism, meets: bool) {
         let body = stage.decider().unwrap_or("nobody");
         let has_no_end = mechanism.needs_meeting();
         if has_no_end && !meets {
             let message = format!("expected a `period`, or a body that meets, found neither for `{body}`");
-            self.error_with(&format!("{path}.vote"), message, format!("add `period = \"7 days\"`, or `meets` to `{body}`"));
+            self.error_hint(&format!("{path}.vote"), message, format!("add `period = \"7 days\"`, or `meets` to `{body}`"));
         } else if has_no_end && stage.at == Some(AtFile::AnyDay) {
             let hint = "add `period = \"7 days\"` to the vote, or remove `at`";
-            self.error_with(&format!("{path}.at"), "a vote without a `period` can only end at a meeting", hint);
+            self.error_hint(&format!("{path}.at"), "a vote without a `period` can only end at a meeting", hint);
         } else if stage.at == Some(AtFile::Meeting) && !meets {
-            self.error_with(
+            self.error_hint(
                 &format!("{path}.at"),
                 format!("`{body}` does not meet"),
                 "remove `at`, or specify when the body `meets`",
@@ -206,47 +206,47 @@ impl Resolver<'_, '_> {
                 let name = stage.name.as_deref().unwrap_or_default();
                 let hint = "escalations and edits find a stage by its name";
                 // The path goes by number: by name it would lead to the first of the two.
-                self.error_with(&format!("{path}.{i}.name"), format!("an earlier stage is also called `{name}`"), hint);
+                self.error_hint(&format!("{path}.{i}.name"), format!("an earlier stage is also called `{name}`"), hint);
             }
         }
     }
 
-    fn check_reached(&mut self, path: &str, route: &Route) {
+    fn check_stages_reachable(&mut self, path: &str, route: &Route) {
         for (i, stage) in route.iter().enumerate() {
             let called =
-                |other: &Stage| endings(other).iter().any(|next| matches!(next, Next::Escalate(target) if target.idx() == i));
+                |other: &Stage| transitions(other).iter().any(|next| matches!(next, Next::Escalate(target) if target.idx() == i));
             if stage.guard.only_escalated && !route.iter().any(called) {
                 let message = format!("stage `{}` is never entered: no stage escalates to it", stage.name);
                 let hint = format!("add `on_block = {{ escalate = \"{}\" }}` to another stage", stage.name);
-                self.report([Defect::new(Flaw::UnreachableStage, format!("{path}.{i}.only"), message, hint)]);
+                self.report_defects([Defect::new(Flaw::UnreachableStage, format!("{path}.{i}.only"), message, hint)]);
             }
         }
     }
 
     /// A proposal must leave the route however its stages end: no escalation may lead back to where it came from.
-    fn check_ends(&mut self, path: &str, route: &Route) {
+    fn check_route_terminates(&mut self, path: &str, route: &Route) {
         for (i, stage) in route.iter().enumerate() {
             let keys = ["on_pass", "on_block", "on_lapse"];
-            for (key, next) in keys.iter().zip(endings(stage)) {
+            for (key, next) in keys.iter().zip(transitions(stage)) {
                 if let Next::Escalate(target) = next
-                    && reaches(route, target.idx(), i)
+                    && is_stage_reachable(route, target.idx(), i)
                 {
                     let message =
                         format!("a proposal can loop for ever between `{}` and `{}`", stage.name, route[target.idx()].name);
                     let hint = "set one of these outcomes to `reject`, or to `revise` with a limit";
-                    self.error_with(&format!("{path}.{i}.{key}"), message, hint);
+                    self.error_hint(&format!("{path}.{i}.{key}"), message, hint);
                 }
             }
         }
     }
 }
 
-fn endings(stage: &Stage) -> [Next; 3] {
+fn transitions(stage: &Stage) -> [Next; 3] {
     [stage.on_pass, stage.on_block, stage.on_lapse]
 }
 
 /// Whether some proposal in stage `from` can come to stage `to`.
-fn reaches(route: &Route, from: usize, to: usize) -> bool {
+fn is_stage_reachable(route: &Route, from: usize, to: usize) -> bool {
     let mut seen = vec![false; route.len()];
     let mut open = vec![from];
     while let Some(here) = open.pop() {
@@ -256,7 +256,7 @@ fn reaches(route: &Route, from: usize, to: usize) -> bool {
         if std::mem::replace(&mut seen[here], true) {
             continue;
         }
-        for next in endings(&route[here]) {
+        for next in transitions(&route[here]) {
             match next {
                 Next::Continue => open.extend((here + 1..route.len()).filter(|ahead| !route[*ahead].guard.only_escalated)),
                 Next::Escalate(target) => open.push(target.idx()),

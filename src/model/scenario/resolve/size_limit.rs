@@ -29,16 +29,16 @@ pub fn too_large(document: &Document, file: &ScenarioFile, scenario: &Scenario) 
     if bytes <= MOST_MEMORY {
         return None;
     }
-    let CostlyKey { path, number, what, memory } = costliest_key(demand, scenario);
+    let CostlyKey { path, count, count_label, memory_bytes } = costliest_key(demand, scenario);
     let limit = in_bytes(MOST_MEMORY);
     let message = format!(
-        "expected a run that needs at most {limit} of memory, found one that needs {}: {} {what}",
+        "expected a run that needs at most {limit} of memory, found one that needs {}: {} {count_label}",
         in_bytes(bytes),
-        in_digits(number)
+        in_digits(count)
     );
-    let left = 1.0 - (bytes - MOST_MEMORY) / memory;
-    let hint = match rounded_down(number * left) {
-        fits if fits >= 1.0 && number < 1e15 => format!("about {fits} would fit"),
+    let left = 1.0 - (bytes - MOST_MEMORY) / memory_bytes;
+    let hint = match floor_to_two_digits(count * left) {
+        fits if fits >= 1.0 && count < 1e15 => format!("about {fits} would fit"),
         _ => "reduce this value and the other large values in this scenario".to_owned(),
     };
     Some(document.at(&path, message).hint(hint))
@@ -47,10 +47,10 @@ pub fn too_large(document: &Document, file: &ScenarioFile, scenario: &Scenario) 
 /// A key, its number, and what that costs.
 struct CostlyKey {
     path: String,
-    number: f64,
-    what: String,
+    count: f64,
+    count_label: String,
     /// Bytes that follow from it.
-    memory: f64,
+    memory_bytes: f64,
 }
 
 /// The key that takes the most memory.
@@ -60,13 +60,13 @@ fn costliest_key(demand: &Demand, scenario: &Scenario) -> CostlyKey {
         scenario.groups.iter().zip(0..).max_by_key(|(group, _)| group.count).expect("a sound scenario has a group");
     // Everybody has something to keep for every open proposal: the larger of the two numbers is to blame.
     if people >= proposals && demand.parties as f64 >= demand.open() {
-        let memory = people * f64::from(group.count) / demand.parties as f64;
-        let (path, what) = (group_count_path(scenario, group, place), format!("members in `{}`", group.name));
-        return CostlyKey { path, number: f64::from(group.count), what, memory };
+        let memory_bytes = people * f64::from(group.count) / demand.parties as f64;
+        let (path, count_label) = (group_count_path(scenario, group, place), format!("members in `{}`", group.name));
+        return CostlyKey { path, count: f64::from(group.count), count_label, memory_bytes };
     }
     let stream = busiest_stream(demand);
-    let memory = (people + proposals) * stream.ideas / demand.proposals();
-    CostlyKey { path: stream.path.clone(), number: stream.ideas.round(), what: "proposals".to_owned(), memory }
+    let memory_bytes = (people + proposals) * stream.ideas / demand.proposals();
+    CostlyKey { path: stream.path.clone(), count: stream.ideas.round(), count_label: "proposals".to_owned(), memory_bytes }
 }
 
 /// What brings forward most.
@@ -81,7 +81,7 @@ fn group_count_path(scenario: &Scenario, group: &Group, place: usize) -> String 
 }
 
 /// Two digits, and zeros.
-fn rounded_down(number: f64) -> f64 {
+fn floor_to_two_digits(number: f64) -> f64 {
     let mut unit = 1.0;
     while number / unit >= 100.0 {
         unit *= 10.0;

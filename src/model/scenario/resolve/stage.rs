@@ -8,20 +8,20 @@ use folkmoot_base::rules::{self, Draft, Mechanism, Resolve};
 use folkmoot_base::units::{Money, Ticks};
 
 /// Where a rule stands in a scenario.
-pub(super) struct Place<'r, 'f, 'd> {
+pub(super) struct RuleContext<'r, 'f, 'd> {
     pub path: String,
     pub resolver: &'r mut Resolver<'f, 'd>,
 }
 
-impl Place<'_, '_, '_> {
+impl RuleContext<'_, '_, '_> {
     pub fn at(&self, key: &str) -> String {
         format!("{}.{key}", self.path)
     }
 }
 
-impl Draft for Place<'_, '_, '_> {
+impl Draft for RuleContext<'_, '_, '_> {
     fn ticks(&mut self, key: &str, length: Length) -> Ticks {
-        self.resolver.clockwork.ticks(&self.at(key), length)
+        self.resolver.durations.ticks(&self.at(key), length)
     }
 
     fn tick(&self) -> Length {
@@ -32,11 +32,11 @@ impl Draft for Place<'_, '_, '_> {
         let file = self.resolver.file;
         let groups = file.people.0.iter().filter_map(|(_, group)| group.purse);
         let cells = file.cells.0.iter().filter_map(|(_, cell)| cell.people.purse);
-        super::people::money(groups.chain(cells).map(|purse| purse.0).fold(0.0, f64::max))
+        super::people::money_from_major_units(groups.chain(cells).map(|purse| purse.0).fold(0.0, f64::max))
     }
 
     fn check_purses(&mut self, key: &str, money: Money) {
-        if self.resolver.complete && self.fullest_purse() < money {
+        if self.resolver.is_fully_parsed && self.fullest_purse() < money {
             let hint = format!("give a group a `purse` of at least {}", money.major());
             self.refuse(key, &format!("nobody has {} to stake", money.major()), &hint);
         }
@@ -47,7 +47,7 @@ impl Draft for Place<'_, '_, '_> {
     }
 
     fn refuse(&mut self, key: &str, message: &str, hint: &str) {
-        self.resolver.refuse(&self.at(key), message, hint);
+        self.resolver.reject_key(&self.at(key), message, hint);
     }
 
     fn warn(&mut self, key: &str, message: &str, hint: &str) {
@@ -57,34 +57,34 @@ impl Draft for Place<'_, '_, '_> {
 
 impl Resolver<'_, '_> {
     /// The stage's mechanism; `None`, and a problem, unless there is exactly one.
-    pub(super) fn mechanism(&mut self, path: &str, stage: &StageFile) -> Option<Mechanism> {
+    pub(super) fn resolve_mechanism(&mut self, path: &str, stage: &StageFile) -> Option<Mechanism> {
         macro_rules! resolved {
             ($($(#[$doc:meta])* $key:ident: $rule:ident,)*) => {
                 [$(stage.$key.as_ref().map(|rule| {
                     let path = format!("{path}.{}", stringify!($key));
-                    Mechanism::$rule(<rules::$rule as Resolve>::resolve(rule, &mut Place { path, resolver: self }))
+                    Mechanism::$rule(<rules::$rule as Resolve>::resolve(rule, &mut RuleContext { path, resolver: self }))
                 }),)*]
             };
         }
         let found: Vec<Mechanism> = folkmoot_base::mechanisms!(resolved).into_iter().flatten().collect();
         // A key that could not be read may have been the one.
-        if found.len() > 1 || found.is_empty() && self.complete {
+        if found.len() > 1 || found.is_empty() && self.is_fully_parsed {
             let count = if found.is_empty() { "none".to_owned() } else { found.len().to_string() };
             let hint = format!("a stage decides by one of {}", crate::scenario::error_messages::list(MECHANISMS));
-            self.error_with(path, format!("expected one mechanism in a stage, found {count}"), hint);
+            self.error_hint(path, format!("expected one mechanism in a stage, found {count}"), hint);
         }
         found.into_iter().next()
     }
 
     /// Who judges objections, by name.
-    pub(super) fn judge(&mut self, path: &str, judge: &str) -> Judge {
+    pub(super) fn resolve_judge(&mut self, path: &str, judge: &str) -> Judge {
         match judge {
             "nobody" => Judge::Nobody,
             "other_members" => Judge::OtherMembers,
             body => {
                 if self.file.bodies.0.iter().any(|(name, other)| name == body && other.drawn.is_some()) {
                     let hint = "let a standing body judge, or `other_members` of the panel itself";
-                    self.error_with(path, format!("`{body}` is drawn for its own proposals and judges no others"), hint);
+                    self.error_hint(path, format!("`{body}` is drawn for its own proposals and judges no others"), hint);
                 }
                 Judge::Body(self.body_id(path, body))
             }
@@ -92,14 +92,14 @@ impl Resolver<'_, '_> {
     }
 
     /// Looks at what seats are weighed by, in the table at this path.
-    pub(super) fn check_basis(&mut self, path: &str, basis: Basis) {
+    pub(super) fn check_weight_basis(&mut self, path: &str, basis: Basis) {
         if matches!(basis, Basis::Mixed(mix) if !mix.is_whole()) {
             let hint = "for example `weight = { mixed = { per_seat = 0.5, tokens = 0.5 } }`";
-            self.error_with(&format!("{path}.weight.mixed"), "expected shares that add up to 1", hint);
+            self.error_hint(&format!("{path}.weight.mixed"), "expected shares that add up to 1", hint);
         }
-        if self.complete && basis.reads(Measure::Reputation) && self.file.reputation.is_none() {
+        if self.is_fully_parsed && basis.reads(Measure::Reputation) && self.file.reputation.is_none() {
             let hint = "specify under `[reputation]` how it is earned";
-            self.error_with(&format!("{path}.weight"), "nobody earns any reputation in this scenario", hint);
+            self.error_hint(&format!("{path}.weight"), "nobody earns any reputation in this scenario", hint);
         }
     }
 }

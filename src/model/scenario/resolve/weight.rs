@@ -1,7 +1,7 @@
 //! Resolves a stage's voting weight: whether anybody holds it, and its unit.
 
 use super::Resolver;
-use super::routes::Roster;
+use super::routes::Participants;
 use super::weight_precision::Grain;
 use crate::scenario::{Distribution, Group};
 use folkmoot_base::rules::route::Decider;
@@ -11,49 +11,49 @@ use folkmoot_base::units::{GroupId, Weight};
 
 impl Resolver<'_, '_> {
     /// Tells the amounts of a stage in the unit in which it is weighed, and warns where nobody there has such weight.
-    pub(super) fn check_weight(&mut self, path: &str, mechanism: &mut Mechanism, decider: Decider, seats: &Roster) {
+    pub(super) fn resolve_weight(&mut self, path: &str, mechanism: &mut Mechanism, decider: Decider, seats: &Participants) {
         let path = format!("{path}.{}.{}", mechanism.key(), mechanism.names_body_in());
         let path = path.trim_end_matches('.').to_owned();
         let weighting = mechanism.weighting();
-        self.check_basis(&path, weighting.basis);
-        if !self.is_usual(&weighting) && seats.deciding(decider).all(|body| body.federation.is_none()) {
-            self.tell_amounts(&path, mechanism, &weighting);
+        self.check_weight_basis(&path, weighting.basis);
+        if !self.has_default_vote_unit(&weighting) && seats.deciding(decider).all(|body| body.federation.is_none()) {
+            self.convert_weight_amounts(&path, mechanism, &weighting);
         }
-        if self.complete {
-            self.check_held(&path, mechanism, decider, seats);
+        if self.is_fully_parsed {
+            self.check_weight_is_held(&path, mechanism, decider, seats);
         }
     }
 
     /// Whether a vote under this weighting is a million units.
-    fn is_usual(&self, weighting: &Weighting) -> bool {
+    fn has_default_vote_unit(&self, weighting: &Weighting) -> bool {
         match weighting.basis {
-            Basis::Tokens => self.grain.is_usual(),
-            Basis::Contribution => self.grain.per_hundredth == Grain::default().per_hundredth,
+            Basis::Tokens => self.precision.is_usual(),
+            Basis::Contribution => self.precision.per_hundredth == Grain::default().per_hundredth,
             Basis::PerSeat | Basis::Reputation | Basis::Mixed(_) => true,
         }
     }
 
-    fn tell_amounts(&mut self, path: &str, mechanism: &mut Mechanism, weighting: &Weighting) {
+    fn convert_weight_amounts(&mut self, path: &str, mechanism: &mut Mechanism, weighting: &Weighting) {
         let Some((key, amount)) = mechanism.in_votes() else { return };
         match amount.filter(|_| weighting.curve.is_linear()) {
-            Some(votes) if weighting.basis == Basis::Tokens => *votes = self.grain.at_least(*votes),
-            Some(votes) => *votes = Weight(votes.0.div_ceil(Grain::default().per_hundredth / self.grain.per_hundredth)),
+            Some(votes) if weighting.basis == Basis::Tokens => *votes = self.precision.at_least(*votes),
+            Some(votes) => *votes = Weight(votes.0.div_ceil(Grain::default().per_hundredth / self.precision.per_hundredth)),
             None => {
                 let message = "expected shares of weight here, found a number of votes";
                 let hint = "the holdings are too large or too precise to be counted in votes: write a share, without `rounding`";
-                self.error_with(&format!("{path}.{key}"), message, hint);
+                self.error_hint(&format!("{path}.{key}"), message, hint);
             }
         }
     }
 
     /// Where nobody has what votes are weighed by, nothing passes, however many are in favour.
-    fn check_held(&mut self, path: &str, mechanism: &Mechanism, decider: Decider, seats: &Roster) {
+    fn check_weight_is_held(&mut self, path: &str, mechanism: &Mechanism, decider: Decider, seats: &Participants) {
         let basis = mechanism.weighting().basis;
         for (measure, what, key) in [(Measure::Tokens, "tokens", "tokens"), (Measure::Contribution, "money", "pledge")] {
-            let poor = |groups: &[&Group]| !groups.is_empty() && !groups.iter().any(|group| may_hold(group, measure));
+            let poor = |groups: &[&Group]| !groups.is_empty() && !groups.iter().any(|group| may_have_weight(group, measure));
             let body = seats.deciding(decider).find(|body| poor(&seats.groups_of(body)));
             let Some(body) = body.filter(|_| basis.reads(measure)) else { continue };
-            if measure == Measure::Tokens && self.buys_tokens() && seats.groups.iter().any(|group| may_hold(group, measure)) {
+            if measure == Measure::Tokens && self.can_buy() && seats.groups.iter().any(|group| may_have_weight(group, measure)) {
                 continue;
             }
             let so = match (basis, mechanism.asks()) {
@@ -65,17 +65,17 @@ impl Resolver<'_, '_> {
             };
             let message = format!("votes are weighted by {what}, and nobody in `{}` has any: {so}", body.name);
             let hint = format!("give `{key}` to a group in that body, or write `weight = \"per_seat\"`");
-            self.report([Defect::new(Flaw::UnheldWeight, format!("{path}.weight"), message, hint)]);
+            self.report_defects([Defect::new(Flaw::UnheldWeight, format!("{path}.weight"), message, hint)]);
         }
     }
 
     /// Who is asked in a stage, and what they can do together.
-    pub(super) fn electors(&self, mechanism: &Mechanism, decider: Decider, seats: &Roster) -> Electors {
+    pub(super) fn stage_electorate(&self, mechanism: &Mechanism, decider: Decider, seats: &Participants) -> Electors {
         let weighting = mechanism.weighting();
         let measure = weighting.basis.measure().filter(|_| weighting.curve.is_linear());
         let votes = |group: &&Group| match measure? {
             Measure::Seat => Some(u64::from(group.count) * Weight::ONE.0),
-            Measure::Tokens if !self.buys_tokens() => self.group_tokens(group),
+            Measure::Tokens if !self.can_buy() => self.group_tokens(group),
             Measure::Tokens | Measure::Contribution | Measure::Reputation => None,
         };
         let all = |groups: Vec<&Group>| groups.iter().map(votes).try_fold(0, |sum: u64, votes| Some(sum.saturating_add(votes?)));
@@ -90,21 +90,21 @@ impl Resolver<'_, '_> {
     /// Tokens of a group, as weight; `None` where they are drawn.
     fn group_tokens(&self, group: &Group) -> Option<u64> {
         let Distribution::Fixed(each) = group.tokens else { return None };
-        let each = (each * self.grain.per_token()) as u64;
+        let each = (each * self.precision.per_token()) as u64;
         // Of holdings that are refused for their length the sum would not fit.
         let own = || group.members.iter().filter_map(|member| member.tokens);
         let others = u64::from(group.count).saturating_sub(own().count() as u64);
         Some(own().fold(each.saturating_mul(others), |sum, tokens| sum.saturating_add(tokens.0)))
     }
 
-    fn buys_tokens(&self) -> bool {
+    fn can_buy(&self) -> bool {
         let mut plan = self.file.adversary.iter().flat_map(|adversary| &adversary.plan);
         plan.any(|step| step.buys_tokens())
     }
 }
 
 /// Whether anybody in a group may have some of it.
-fn may_hold(group: &Group, measure: Measure) -> bool {
+fn may_have_weight(group: &Group, measure: Measure) -> bool {
     let law = if measure == Measure::Tokens { group.tokens } else { group.pledge };
     let some = !matches!(law, Distribution::Fixed(each) if each <= 0.0);
     let own = |member: &crate::scenario::Member| match measure {

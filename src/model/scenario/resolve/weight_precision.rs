@@ -17,16 +17,16 @@ use folkmoot_base::units::{Money, Weight, common_measure};
 use num_bigint::BigUint;
 
 /// Most that all seats may weigh together, and most hundredths that all may pledge: a quarter of what fits.
-const MAX_TOTAL: u64 = u64::MAX / 4;
+const MAX_TOTAL_WEIGHT: u64 = u64::MAX / 4;
 
 /// Places behind the point of a vote that count where no register is finer.
 const DEFAULT_DECIMALS: u32 = 6;
 
 /// Most places that a token can have.
-pub(super) const MOST_PLACES: u32 = 40;
+pub(super) const MAX_DECIMALS: u32 = 40;
 
 /// Digits behind the first of a number of whole tokens that nobody holds.
-const TOO_MANY: u32 = 18;
+const EXCESSIVE_EXPONENT: u32 = 18;
 
 /// From what is held to weight.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,9 +34,9 @@ pub struct Grain {
     /// Places behind the point of a vote with which holdings are told first.
     places: u32,
     /// What those are divided by.
-    common: BigUint,
+    divisor: BigUint,
     /// What they are multiplied with then.
-    times: BigUint,
+    factor: BigUint,
     /// Units of weight in a hundredth of money.
     pub per_hundredth: u64,
 }
@@ -45,73 +45,73 @@ impl Default for Grain {
     /// Millionths of a vote.
     fn default() -> Grain {
         let one = BigUint::from(1_u8);
-        Grain { places: DEFAULT_DECIMALS, common: one.clone(), times: one, per_hundredth: Weight::ONE.0 / Money::MAJOR }
+        Grain { places: DEFAULT_DECIMALS, divisor: one.clone(), factor: one, per_hundredth: Weight::ONE.0 / Money::MAJOR }
     }
 }
 
 impl Grain {
     /// Whether tokens are counted in millionths of a vote.
     pub fn is_usual(&self) -> bool {
-        self.places == DEFAULT_DECIMALS && self.common == self.times
+        self.places == DEFAULT_DECIMALS && self.divisor == self.factor
     }
 
     /// Units of weight in one token.
     pub fn per_token(&self) -> f64 {
         let float = |number: BigUint| number.to_string().parse::<f64>().expect("digits are a number");
-        float(ten_to(self.places) * &self.times) / float(self.common.clone())
+        float(ten_pow(self.places) * &self.factor) / float(self.divisor.clone())
     }
 
     /// What a row holds, as weight.
     pub fn weight(&self, held: &TokenAmount, decimals: Option<u32>) -> Weight {
-        weight(holding_with_decimals(held, decimals, self.places) * &self.times / &self.common)
+        saturating_weight(holding_with_decimals(held, decimals, self.places) * &self.factor / &self.divisor)
     }
 
     /// The least weight that is no less than so many votes.
     pub fn at_least(&self, votes: Weight) -> Weight {
-        let parts = BigUint::from(votes.0) * ten_to(self.places - DEFAULT_DECIMALS) * &self.times;
-        weight((parts + &self.common - 1_u8) / &self.common)
+        let parts = BigUint::from(votes.0) * ten_pow(self.places - DEFAULT_DECIMALS) * &self.factor;
+        saturating_weight((parts + &self.divisor - 1_u8) / &self.divisor)
     }
 }
 
 /// More than fits is more than there is.
-fn weight(units: BigUint) -> Weight {
+fn saturating_weight(units: BigUint) -> Weight {
     Weight(u64::try_from(units).unwrap_or(u64::MAX))
 }
 
 impl Resolver<'_, '_> {
     /// The unit in which everything that is held, and what may be drawn besides, can be summed up.
-    pub(super) fn grain(&mut self) -> Grain {
-        self.check_units();
-        let (file, per_hundredth) = (self.file, self.per_hundredth());
+    pub(super) fn choose_weight_precision(&mut self) -> Grain {
+        self.check_token_units();
+        let (file, per_hundredth) = (self.file, self.weight_per_cent());
         let groups = || file.people.0.iter().map(|(_, group)| group);
-        let places = groups().filter_map(|group| group.decimals).max().unwrap_or(0).clamp(DEFAULT_DECIMALS, MOST_PLACES);
+        let places = groups().filter_map(|group| group.decimals).max().unwrap_or(0).clamp(DEFAULT_DECIMALS, MAX_DECIMALS);
         let rows =
             || groups().flat_map(|group| group.members.iter().filter_map(|row| Some((row.tokens.as_ref()?, group.decimals))));
         let in_places = |(held, decimals)| holding_with_decimals(held, decimals, places);
         let listed: BigUint = rows().map(in_places).sum();
         let drawn = max_drawn_total(file, |row| row.tokens.is_some(), |traits| traits.tokens);
-        let whole = listed + BigUint::from((drawn * Weight::ONE.0 as f64) as u128) * ten_to(places - DEFAULT_DECIMALS);
+        let whole = listed + BigUint::from((drawn * Weight::ONE.0 as f64) as u128) * ten_pow(places - DEFAULT_DECIMALS);
         let exact: Vec<BigUint> = rows().filter(|(_, decimals)| decimals.is_some()).map(in_places).collect();
-        let (finer, most) = (ten_to(places - DEFAULT_DECIMALS), BigUint::from(MAX_TOTAL));
+        let (finer, most) = (ten_pow(places - DEFAULT_DECIMALS), BigUint::from(MAX_TOTAL_WEIGHT));
         if whole <= &most * &finer && exact.iter().all(|held| (held % &finer) == BigUint::ZERO) {
             return Grain { per_hundredth, ..Grain::default() };
         }
         // Without a register to keep exact, any unit will do.
-        let common = common_measure(exact.iter());
-        let common = if common == BigUint::ZERO { ten_to(2 * MOST_PLACES) } else { common };
+        let divisor = common_measure(exact.iter());
+        let divisor = if divisor == BigUint::ZERO { ten_pow(2 * MAX_DECIMALS) } else { divisor };
         let whole = whole.max(BigUint::from(1_u8));
-        let room = &most * &common / &whole;
+        let room = &most * &divisor / &whole;
         if room == BigUint::ZERO {
             let zeros = count_digits(&(whole / most));
-            self.warn_rounded(zeros, places, &exact);
-            return Grain { places, common: ten_to(zeros), times: BigUint::from(1_u8), per_hundredth };
+            self.warn_rounded_holdings(zeros, places, &exact);
+            return Grain { places, divisor: ten_pow(zeros), factor: BigUint::from(1_u8), per_hundredth };
         }
-        let times = ten_to(count_digits(&room) - 1);
-        Grain { places, common, times, per_hundredth }
+        let factor = ten_pow(count_digits(&room) - 1);
+        Grain { places, divisor, factor, per_hundredth }
     }
 
     /// Says how finely holdings count whose sum has more digits than can be exact.
-    fn warn_rounded(&mut self, zeros: u32, places: u32, held: &[BigUint]) {
+    fn warn_rounded_holdings(&mut self, zeros: u32, places: u32, held: &[BigUint]) {
         let file = self.file;
         let Some((name, _)) = file.people.0.iter().find(|(_, group)| group.decimals.is_some()) else { return };
         let rounded = rounded_down(zeros, places, held.iter());
@@ -120,7 +120,7 @@ impl Resolver<'_, '_> {
     }
 
     /// Looks for tokens that are told in another unit than the scenario says.
-    fn check_units(&mut self) {
+    fn check_token_units(&mut self) {
         let file = self.file;
         let rows = |in_units: bool| {
             let groups = file.people.0.iter().filter(move |(_, group)| group.decimals.is_some() == in_units);
@@ -129,13 +129,13 @@ impl Resolver<'_, '_> {
             });
             rows.filter_map(|(row, decimals)| Some((row, row.2.tokens.as_ref()?, decimals)))
         };
-        let all: BigUint = rows(true).map(|(_, held, decimals)| holding_with_decimals(held, decimals, MOST_PLACES)).sum();
+        let all: BigUint = rows(true).map(|(_, held, decimals)| holding_with_decimals(held, decimals, MAX_DECIMALS)).sum();
         let first = rows(true).find(|(_, held, _)| held.in_parts(0) != BigUint::ZERO);
-        if let Some((row, held, _)) = first.filter(|_| all < ten_to(MOST_PLACES)) {
+        if let Some((row, held, _)) = first.filter(|_| all < ten_pow(MAX_DECIMALS)) {
             let message = format!("expected tokens in their smallest unit, found `{held}`, and less than one token in total");
             self.error_in_row(row, "tokens", message, "these look like whole tokens: remove `decimals`");
         }
-        if let Some((row, held, _)) = rows(false).find(|(_, held, _)| held.in_parts(0) >= ten_to(TOO_MANY)) {
+        if let Some((row, held, _)) = rows(false).find(|(_, held, _)| held.in_parts(0) >= ten_pow(EXCESSIVE_EXPONENT)) {
             let message = format!("`{held}` is larger than the supply of any token");
             let hint = "if it is given in the smallest unit, add `decimals = 18` to the group; otherwise add `decimals = 0`";
             self.problems.push(self.in_row(row, "tokens", message).hint(hint).warning());
@@ -143,16 +143,16 @@ impl Resolver<'_, '_> {
     }
 
     /// Units of weight in a hundredth of money: ten thousand, so that a major unit is a vote, or as many as leave room for all.
-    fn per_hundredth(&mut self) -> u64 {
+    fn weight_per_cent(&mut self) -> u64 {
         let listed = |row: &MemberFile| row.pledge.map_or(0.0, |pledge| pledge.0);
         let listed: f64 = self.file.people.0.iter().flat_map(|(_, group)| group.members.iter().map(listed)).sum();
         let drawn = max_drawn_total(self.file, |row| row.pledge.is_some(), |traits| traits.pledge);
         let purses = max_drawn_total(self.file, |_| false, |traits| traits.purse.map(|purse| Law(Distribution::Fixed(purse.0))));
-        let (money, most) = (listed + drawn + purses, MAX_TOTAL as f64);
+        let (money, most) = (listed + drawn + purses, MAX_TOTAL_WEIGHT as f64);
         let hundredths = money * Money::MAJOR as f64;
         if hundredths > most {
             let message = format!("expected at most {:.1e} of money in total, found {money:.1e}", most / Money::MAJOR as f64);
-            self.error_with("people", message, "use a larger unit of account");
+            self.error_hint("people", message, "use a larger unit of account");
         }
         let usual = Grain::default().per_hundredth;
         [usual, usual / 100].into_iter().find(|per| hundredths * *per as f64 <= most).unwrap_or(1)
@@ -166,7 +166,7 @@ fn max_drawn_total(file: &ScenarioFile, has_own: fn(&MemberFile) -> bool, law: f
         (law(&group.traits()), f64::from(group.count.unwrap_or(0)) - own as f64)
     });
     let cells = file.cells.0.iter().map(|(_, cell)| (law(&cell.people), f64::from(cell.members)));
-    let sums = groups.chain(cells).filter(|(_, n)| *n > 0.0).map(|(law, n)| match Law::distribution(law) {
+    let sums = groups.chain(cells).filter(|(_, n)| *n > 0.0).map(|(law, n)| match Law::to_distribution(law) {
         law @ (Distribution::Fixed(_) | Distribution::Uniform { .. }) => n * law.highest(n),
         // One may draw the highest; the others stay around the mean, where there is one.
         law => 2.0 * (n * law.moments().0.min(law.highest(n)) + law.highest(n)),
@@ -176,20 +176,20 @@ fn max_drawn_total(file: &ScenarioFile, has_own: fn(&MemberFile) -> bool, law: f
 
 /// A row's holding with so many places behind the point of a vote, rounded down.
 fn holding_with_decimals(held: &TokenAmount, decimals: Option<u32>, places: u32) -> BigUint {
-    let decimals = decimals.map(|decimals| decimals.min(MOST_PLACES));
+    let decimals = decimals.map(|decimals| decimals.min(MAX_DECIMALS));
     match decimals.map(|decimals| places.checked_sub(decimals).ok_or_else(|| decimals - places)) {
-        None => held.in_parts(DEFAULT_DECIMALS) * ten_to(places - DEFAULT_DECIMALS),
-        Some(Ok(more)) => held.in_parts(0) * ten_to(more),
-        Some(Err(fewer)) => held.in_parts(0) / ten_to(fewer),
+        None => held.in_parts(DEFAULT_DECIMALS) * ten_pow(places - DEFAULT_DECIMALS),
+        Some(Ok(more)) => held.in_parts(0) * ten_pow(more),
+        Some(Err(fewer)) => held.in_parts(0) / ten_pow(fewer),
     }
 }
 
 /// What rounding down to so many zeros does to numbers with so many places: a half sentence.
 pub fn rounded_down<'n>(zeros: u32, places: u32, held: impl Iterator<Item = &'n BigUint>) -> String {
     let smallest = held.filter(|held| **held != BigUint::ZERO).min().map_or(0, count_digits);
-    let unit = power_of_ten(zeros, places);
+    let unit = format_power_of_ten(zeros, places);
     let least = match smallest.checked_sub(zeros + 1) {
-        Some(finer @ 0..=6) => format!("at most {} % of the smallest holding", power_of_ten(2, finer)),
+        Some(finer @ 0..=6) => format!("at most {} % of the smallest holding", format_power_of_ten(2, finer)),
         Some(_) => "less than a millionth of the smallest holding".to_owned(),
         None => "and smaller holdings count as zero".to_owned(),
     };
@@ -197,9 +197,9 @@ pub fn rounded_down<'n>(zeros: u32, places: u32, held: impl Iterator<Item = &'n 
 }
 
 /// `10^(up - down)` in plain digits.
-fn power_of_ten(up: u32, down: u32) -> String {
+fn format_power_of_ten(up: u32, down: u32) -> String {
     match down.checked_sub(up) {
-        None | Some(0) => ten_to(up - down).to_string(),
+        None | Some(0) => ten_pow(up - down).to_string(),
         Some(places) => format!("0.{:0>width$}", 1, width = places as usize),
     }
 }
@@ -209,6 +209,6 @@ fn count_digits(number: &BigUint) -> u32 {
     u32::try_from(number.to_string().len()).unwrap_or(u32::MAX)
 }
 
-fn ten_to(power: u32) -> BigUint {
+fn ten_pow(power: u32) -> BigUint {
     BigUint::from(10_u8).pow(power)
 }

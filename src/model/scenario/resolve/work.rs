@@ -8,21 +8,21 @@ use folkmoot_base::rules::{Defect, Flaw};
 use folkmoot_base::units::{BodyId, CellId, DAY_MS, GroupId};
 
 /// A team of this size or more is too large for one.
-const TOO_MANY: u32 = 10;
+const OVERSIZED_TEAM_SIZE: u32 = 10;
 
 impl Resolver<'_, '_> {
     /// Cells in file order.
-    pub(super) fn cells(&mut self) -> Vec<Cell> {
+    pub(super) fn resolve_cells(&mut self) -> Vec<Cell> {
         let file = self.file;
         let cells = file.cells.0.iter().enumerate();
-        cells.map(|(i, (name, cell))| self.cell(i, name, cell)).collect()
+        cells.map(|(i, (name, cell))| self.resolve_cell(i, name, cell)).collect()
     }
 
-    fn cell(&mut self, i: usize, name: &str, cell: &CellFile) -> Cell {
+    fn resolve_cell(&mut self, i: usize, name: &str, cell: &CellFile) -> Cell {
         let path = format!("cells.{name}");
         match cell.members {
-            0 => self.error(&format!("{path}.members"), format!("cell `{name}` has nobody in it")),
-            1..TOO_MANY => {}
+            0 => self.report_error(&format!("{path}.members"), format!("cell `{name}` has nobody in it")),
+            1..OVERSIZED_TEAM_SIZE => {}
             many => {
                 let hint = "a cell is a team of fewer than ten: split it, or make it a body";
                 self.warn(&format!("{path}.members"), format!("cell `{name}` has {many} members"), hint);
@@ -38,47 +38,47 @@ impl Resolver<'_, '_> {
             motivation: cell.motivation.clone(),
             drift: cell.drift.0,
             pull_back: cell.pull_back.value(),
-            budget: self.budget(&format!("{path}.budget"), cell.budget),
+            budget: self.resolve_budget(&format!("{path}.budget"), cell.budget),
         }
     }
 
     /// Streams: one per cell with work, those of the file, then the adversary's.
-    pub(super) fn sources(&mut self, bodies: &[Body], kinds: &[Kind]) -> Vec<Source> {
+    pub(super) fn resolve_streams(&mut self, bodies: &[Body], kinds: &[Kind]) -> Vec<Source> {
         let file = self.file;
         let mut sources = Vec::new();
         for (i, (name, cell)) in file.cells.0.iter().enumerate() {
             if let Some(work) = &cell.work {
-                sources.push(self.work(i, name, work));
+                sources.push(self.resolve_cell_stream(i, name, work));
             }
         }
         for (name, stream) in &file.proposals.0 {
-            sources.push(self.stream(&format!("proposals.{name}"), name, stream));
+            sources.push(self.resolve_stream(&format!("proposals.{name}"), name, stream));
         }
-        sources.extend(self.adversary_source(bodies, kinds));
+        sources.extend(self.adversary_stream(bodies, kinds));
         self.check_kinds_are_used(&sources);
         sources
     }
 
     /// Ideas that a stream is expected to have in a run.
-    pub(super) fn expected(&self, per_day: f64) -> f64 {
+    pub(super) fn expected_idea_count(&self, per_day: f64) -> f64 {
         per_day * self.file.horizon.0 as f64 / DAY_MS as f64
     }
 
     /// What a cell proposes, as a stream that its own body brings forward.
-    fn work(&mut self, i: usize, name: &str, work: &WorkFile) -> Source {
+    fn resolve_cell_stream(&mut self, i: usize, name: &str, work: &WorkFile) -> Source {
         let WorkFile { arrivals, size, kind, merit, risk, selective, anticipates } = work.clone();
         let pays = Pays::Work(CellId::at(i));
         let body = name.to_owned();
         let stream = ProposalsFile { body, kind, pays, arrivals, size, merit, risk, selective, anticipates, expels: None };
-        self.stream(&format!("cells.{name}.work"), name, &stream)
+        self.resolve_stream(&format!("cells.{name}.work"), name, &stream)
     }
 
-    fn stream(&mut self, path: &str, name: &str, stream: &ProposalsFile) -> Source {
-        self.check_law(&format!("{path}.size"), stream.size.0, f64::INFINITY);
-        self.check_most(&format!("{path}.size"), stream.size.0, self.expected(stream.arrivals.per_day()));
-        self.check_law(&format!("{path}.risk"), stream.risk.0, f64::INFINITY);
-        self.check_no_own_cell(path, name, stream);
-        self.check_has_members(path, name, stream);
+    fn resolve_stream(&mut self, path: &str, name: &str, stream: &ProposalsFile) -> Source {
+        self.check_distribution_range(&format!("{path}.size"), stream.size.0, f64::INFINITY);
+        self.check_max_amount(&format!("{path}.size"), stream.size.0, self.expected_idea_count(stream.arrivals.per_day()));
+        self.check_distribution_range(&format!("{path}.risk"), stream.risk.0, f64::INFINITY);
+        self.check_stream_has_cell(path, name, stream);
+        self.check_has_proposers(path, name, stream);
         Source {
             name: name.to_owned(),
             key: Key::of(name),
@@ -95,34 +95,34 @@ impl Resolver<'_, '_> {
         }
     }
 
-    fn check_no_own_cell(&mut self, path: &str, name: &str, stream: &ProposalsFile) {
+    fn check_stream_has_cell(&mut self, path: &str, name: &str, stream: &ProposalsFile) {
         let kind = self.file.decisions.0.iter().find(|(kind, _)| *kind == stream.kind);
         let mut stages = kind.iter().flat_map(|(_, kind)| &kind.route);
         if stages.any(|stage| stage.decider() == Some("own_cell")) && !self.names.cells.contains(&stream.body) {
             let message = format!("stream `{name}` has no cell, but the route of `{}` asks `own_cell`", stream.kind);
-            self.error_with(&format!("{path}.kind"), message, "give the stream a kind of its own, with a body in every stage");
+            self.error_hint(&format!("{path}.kind"), message, "give the stream a kind of its own, with a body in every stage");
         }
     }
 
     /// Somebody must bring a proposal forward. A body that does not exist has its own problem.
-    fn check_has_members(&mut self, path: &str, name: &str, stream: &ProposalsFile) {
+    fn check_has_proposers(&mut self, path: &str, name: &str, stream: &ProposalsFile) {
         let body = &stream.body;
         let seated = self.file.people.0.iter().any(|(_, people)| people.seats.contains(body)) || self.names.cells.contains(body);
-        if self.complete && !seated && self.names.bodies.contains(body) {
+        if self.is_fully_parsed && !seated && self.names.bodies.contains(body) {
             let message = format!("nobody can submit proposals for `{name}`: body `{body}` has no seats");
-            self.error_with(&format!("{path}.body"), message, format!("give a group `seats = [\"{body}\"]`"));
+            self.error_hint(&format!("{path}.body"), message, format!("give a group `seats = [\"{body}\"]`"));
         }
     }
 
     fn check_kinds_are_used(&mut self, sources: &[Source]) {
-        if !self.complete {
+        if !self.is_fully_parsed {
             return;
         }
         for (i, (name, _)) in self.file.decisions.0.iter().enumerate() {
             if !sources.iter().any(|source| source.kind.idx() == i) {
                 let hint = "give a cell's work this `kind`, or add a stream for it under `[proposals.NAME]`";
                 let message = format!("nothing of kind `{name}` is ever proposed");
-                self.report([Defect::new(Flaw::UnreachableStage, format!("decisions.{name}"), message, hint)]);
+                self.report_defects([Defect::new(Flaw::UnreachableStage, format!("decisions.{name}"), message, hint)]);
             }
         }
     }

@@ -26,10 +26,10 @@ pub type Node<'t> = Spanned<DeValue<'t>>;
 
 /// A scenario's text, read but not understood.
 pub struct Document<'t> {
-    file: &'t str,
+    file_name: &'t str,
     text: &'t str,
     /// Further texts: where their spans begin, their file, and the text.
-    sets: Vec<(usize, String, String)>,
+    override_sources: Vec<(usize, String, String)>,
     /// The top-level table.
     pub root: DeTable<'t>,
 }
@@ -38,7 +38,7 @@ impl<'t> Document<'t> {
     /// Reads the text; the edits are still to come.
     pub fn parse(file: &'t str, text: &'t str) -> Result<Document<'t>, Problems> {
         let (root, errors) = DeTable::parse_recoverable(text);
-        let mut document = Document { file, text, sets: Vec::new(), root: root.into_inner() };
+        let mut document = Document { file_name: file, text, override_sources: Vec::new(), root: root.into_inner() };
         // Behind the first slip the parser only guesses.
         if let Some(error) = errors.iter().min_by_key(|error| error.span().map_or(0, |span| span.start)) {
             let SyntaxHint { span, message, hint } = syntax_hint(text, &error.span().unwrap_or_default(), error.message());
@@ -59,17 +59,17 @@ impl<'t> Document<'t> {
 
     /// Adds the text of a file that the document refers to, and returns the offset of its spans.
     pub fn add_file(&mut self, file: &str, text: String) -> usize {
-        let start = self.sets.last().map_or(self.text.len(), |(start, _, text)| start + text.len()) + 1;
-        self.sets.push((start, file.to_owned(), text));
+        let start = self.override_sources.last().map_or(self.text.len(), |(start, _, text)| start + text.len()) + 1;
+        self.override_sources.push((start, file.to_owned(), text));
         start
     }
 
     /// A problem at a span of this document.
     pub fn problem(&self, span: Option<Range<usize>>, message: impl Into<String>) -> Problem {
-        let Some(span) = span else { return Problem::of_file(self.file, message) };
-        let (file, start, text) = match self.sets.iter().rev().find(|(start, ..)| span.start >= *start) {
+        let Some(span) = span else { return Problem::of_file(self.file_name, message) };
+        let (file, start, text) = match self.override_sources.iter().rev().find(|(start, ..)| span.start >= *start) {
             Some((start, file, text)) => (file.as_str(), *start, text.as_str()),
-            None => (self.file, 0, self.text),
+            None => (self.file_name, 0, self.text),
         };
         let span = span.start - start..(span.end - start).min(text.len());
         Problem { text: text.to_owned(), span: Some(span), ..Problem::of_file(file, message) }
@@ -94,7 +94,7 @@ impl<'t> Document<'t> {
     pub fn worded(&self, error: &toml::de::Error, otherwise: Option<Range<usize>>) -> Problem {
         let (message, hint) = error_messages::reworded(error.message());
         let span = error.span().or(otherwise);
-        let mut path = span.as_ref().map_or_else(Vec::new, |span| self.path_at(span));
+        let mut path = span.as_ref().map_or_else(Vec::new, |span| self.key_path_at_span(span));
         path.extend(message.strip_prefix("missing key ").map(|key| key.trim_matches('`').to_owned()));
         let path: Vec<&str> = path.iter().map(String::as_str).collect();
         // How a value is written in general says less than one in its place, and so does a list of words of which some take a value.
@@ -119,7 +119,7 @@ impl<'t> Document<'t> {
     }
 
     /// The keys that lead to what is written at a span.
-    fn path_at(&self, span: &Range<usize>) -> Vec<String> {
+    fn key_path_at_span(&self, span: &Range<usize>) -> Vec<String> {
         let mut path = Vec::new();
         let mut found = entry_around(&self.root, span);
         while let Some((key, node)) = found {

@@ -16,17 +16,17 @@ use std::sync::LazyLock;
 use toml_edit::{Item, TableLike, Value};
 
 /// The keys with a default that were added after the first release, parents before their children.
-static LATER_KEYS: LazyLock<Vec<DefaultedKey>> = LazyLock::new(|| {
+static KEYS_ADDED_LATER: LazyLock<Vec<DefaultedKey>> = LazyLock::new(|| {
     let lines = include_str!("../first_keys.txt").lines().filter_map(|line| line.split_once(':'));
     let first: BTreeSet<(&str, &str)> =
         lines.flat_map(|(table, names)| names.split_whitespace().map(move |name| (table, name))).collect();
-    keys_with_defaults().into_iter().filter(|key| !first.contains(&(&key.table.join("."), key.name))).collect()
+    keys_with_defaults().into_iter().filter(|key| !first.contains(&(&key.table_path.join("."), key.name))).collect()
 });
 
 /// A key that has a default.
 struct DefaultedKey {
     /// Path of its table; `*` stands for any name or list position.
-    table: Vec<&'static str>,
+    table_path: Vec<&'static str>,
     name: &'static str,
     default: &'static Json,
 }
@@ -34,7 +34,7 @@ struct DefaultedKey {
 /// Returns the text that identifies a resolved scenario: `resolved` without the later keys that are at their defaults. A text that
 /// is not a scenario is returned unchanged.
 pub fn identifying_text(resolved: &str) -> Cow<'_, str> {
-    let stripped = (!LATER_KEYS.is_empty()).then(|| without_defaults(resolved, &LATER_KEYS)).flatten();
+    let stripped = (!KEYS_ADDED_LATER.is_empty()).then(|| without_defaults(resolved, &KEYS_ADDED_LATER)).flatten();
     stripped.map_or(Cow::Borrowed(resolved), Cow::Owned)
 }
 
@@ -44,7 +44,7 @@ fn without_defaults(resolved: &str, keys: &[DefaultedKey]) -> Option<String> {
     let mut document = write::inline(&file);
     // The second pass removes the new tables that the first one emptied.
     for key in keys.iter().chain(keys.iter().rev()) {
-        remove_if_default(document.as_table_mut(), &key.table, key);
+        remove_if_default(document.as_table_mut(), &key.table_path, key);
     }
     Some(write::laid_out(document))
 }
@@ -60,13 +60,13 @@ fn remove_if_default(table: &mut dyn TableLike, path: &[&str], key: &DefaultedKe
         return;
     };
     let children = table.iter_mut().filter(|(name, _)| *first == "*" || name.get() == *first);
-    children.filter_map(|(_, item)| item.as_value_mut()).for_each(|value| remove_below(value, rest, key));
+    children.filter_map(|(_, item)| item.as_value_mut()).for_each(|value| remove_nested_default(value, rest, key));
 }
 
-fn remove_below(value: &mut Value, path: &[&str], key: &DefaultedKey) {
+fn remove_nested_default(value: &mut Value, path: &[&str], key: &DefaultedKey) {
     match (value, path) {
         (Value::InlineTable(table), _) => remove_if_default(table, path, key),
-        (Value::Array(list), ["*", rest @ ..]) => list.iter_mut().for_each(|element| remove_below(element, rest, key)),
+        (Value::Array(list), ["*", rest @ ..]) => list.iter_mut().for_each(|element| remove_nested_default(element, rest, key)),
         _ => {}
     }
 }
@@ -80,7 +80,7 @@ fn keys_with_defaults() -> Vec<DefaultedKey> {
 fn collect_defaulted_keys(shape: &'static Json, path: &[&'static str], keys: &mut Vec<DefaultedKey>) {
     for way in ways(shape) {
         for (name, shape) in way.shape["properties"].as_object().into_iter().flatten() {
-            keys.extend(shape.get("default").map(|default| DefaultedKey { table: path.to_vec(), name, default }));
+            keys.extend(shape.get("default").map(|default| DefaultedKey { table_path: path.to_vec(), name, default }));
             collect_defaulted_keys(shape, &[path, &[name.as_str()]].concat(), keys);
         }
         for each in [&way.shape["items"], &way.shape["additionalProperties"]].into_iter().filter(|each| each.is_object()) {
@@ -102,7 +102,7 @@ mod tests {
     /// The identifying text if the keys whose path starts with `prefix` had been added later.
     fn as_if_later(prefix: &str, resolved: &str) -> String {
         let mut keys = keys_with_defaults();
-        keys.retain(|key| [key.table.as_slice(), &[key.name]].concat().join(".").starts_with(prefix));
+        keys.retain(|key| [key.table_path.as_slice(), &[key.name]].concat().join(".").starts_with(prefix));
         assert!(!keys.is_empty(), "{prefix}");
         without_defaults(resolved, &keys).expect("it is a scenario")
     }

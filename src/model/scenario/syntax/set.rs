@@ -40,20 +40,20 @@ pub const NONE: &str = "none";
 pub const UNCHANGED: &str = "unchanged";
 
 /// What the edit says before its path.
-const EDIT_PREFIX: &str = "--set ";
+const SET_FLAG_PREFIX: &str = "--set ";
 
 /// Words of a path: no scenario has one half as long.
 const MAX_DEPTH: usize = 20;
 
 /// Writes `value` at the dotted `path`. A value that is not TOML is taken as a text.
 pub fn set<'t>(document: &mut Document<'t>, path: &'t str, value: &'t str) -> Result<(), Problems> {
-    let start = document.add_set(format!("{EDIT_PREFIX}{path}={value}"));
-    let value_start = start + EDIT_PREFIX.len() + path.len() + 1;
+    let start = document.add_set(format!("{SET_FLAG_PREFIX}{path}={value}"));
+    let value_start = start + SET_FLAG_PREFIX.len() + path.len() + 1;
     let value = match DeValue::parse(value) {
         Ok(parsed) => shift_spans(parsed, value_start),
         Err(_) => Spanned::new(value_start..value_start + value.len(), DeValue::String(value.into())),
     };
-    let mut offset = start + EDIT_PREFIX.len();
+    let mut offset = start + SET_FLAG_PREFIX.len();
     let words = path.split('.').count();
     if words > MAX_DEPTH {
         let problem = document
@@ -66,7 +66,7 @@ pub fn set<'t>(document: &mut Document<'t>, path: &'t str, value: &'t str) -> Re
         offset += segment.len() + 1;
     }
     let mut root = std::mem::take(&mut document.root);
-    let outcome = insert(&mut root, &segments, 0, value);
+    let outcome = insert_at_path(&mut root, &segments, 0, value);
     name_stages(&mut root);
     document.root = root;
     outcome.map_err(|lost| {
@@ -89,7 +89,7 @@ struct PathError {
 }
 
 impl PathError {
-    fn at(segment: &PathSegment, known: &[&str], place: &str) -> PathError {
+    fn segment(segment: &PathSegment, known: &[&str], place: &str) -> PathError {
         PathError {
             span: segment.span.clone(),
             message: format!("there is no `{}` in {place}", segment.text),
@@ -98,7 +98,7 @@ impl PathError {
     }
 }
 
-fn insert<'t>(table: &mut DeTable<'t>, path: &[PathSegment<'t>], depth: usize, value: Node<'t>) -> Result<(), PathError> {
+fn insert_at_path<'t>(table: &mut DeTable<'t>, path: &[PathSegment<'t>], depth: usize, value: Node<'t>) -> Result<(), PathError> {
     let here = &path[depth];
     let is_last = depth + 1 == path.len();
     let is_part = depth == 0 && SETTINGS.contains(&here.text);
@@ -109,7 +109,7 @@ fn insert<'t>(table: &mut DeTable<'t>, path: &[PathSegment<'t>], depth: usize, v
         table.remove(here.text);
         return Ok(());
     }
-    make_room(table, &path[..depth], here.text);
+    remove_exclusive_keys(table, &path[..depth], here.text);
     if is_last {
         // The old entry goes first, or its key would keep its old place.
         table.remove(here.text);
@@ -117,7 +117,7 @@ fn insert<'t>(table: &mut DeTable<'t>, path: &[PathSegment<'t>], depth: usize, v
         return Ok(());
     }
     if !table.contains_key(here.text) {
-        may_be_made(table, path, depth)?;
+        check_key_creatable(table, path, depth)?;
         let empty = Spanned::new(here.span.clone(), DeValue::Table(DeTable::new()));
         table.insert(Spanned::new(here.span.clone(), here.text.into()), empty);
     }
@@ -126,7 +126,7 @@ fn insert<'t>(table: &mut DeTable<'t>, path: &[PathSegment<'t>], depth: usize, v
 }
 
 /// Where a table says one of several things, such as what majority carries, the new one takes the place of the old.
-fn make_room(table: &mut DeTable, path: &[PathSegment], new: &str) {
+fn remove_exclusive_keys(table: &mut DeTable, path: &[PathSegment], new: &str) {
     if path.is_empty() || table.contains_key(new) {
         return;
     }
@@ -148,7 +148,7 @@ fn set_in_node<'t>(node: &mut Node<'t>, path: &[PathSegment<'t>], depth: usize, 
         *node.get_mut() = DeValue::Table(DeTable::new());
     }
     match node.get_mut() {
-        DeValue::Table(table) => insert(table, path, depth + 1, value),
+        DeValue::Table(table) => insert_at_path(table, path, depth + 1, value),
         DeValue::Array(array) if next.text == "+" && depth + 2 == path.len() => {
             array.push(value);
             Ok(())
@@ -157,7 +157,7 @@ fn set_in_node<'t>(node: &mut Node<'t>, path: &[PathSegment<'t>], depth: usize, 
             let names: Vec<String> = array.iter().filter_map(name_of).map(str::to_owned).collect();
             let known: Vec<&str> = names.iter().map(String::as_str).collect();
             let found =
-                position(array, next.text).ok_or_else(|| PathError::at(next, &known, &format!("`{}`", path[depth].text)))?;
+                position(array, next.text).ok_or_else(|| PathError::segment(next, &known, &format!("`{}`", path[depth].text)))?;
             set_in_array(array, found, path, depth + 1, value)
         }
         other => Err(PathError {
@@ -194,13 +194,13 @@ fn is_string_equal(value: &Node, word: &str) -> bool {
     value.get_ref().as_str() == Some(word)
 }
 
-fn may_be_made(table: &DeTable, path: &[PathSegment], depth: usize) -> Result<(), PathError> {
+fn check_key_creatable(table: &DeTable, path: &[PathSegment], depth: usize) -> Result<(), PathError> {
     let known: Vec<&str> = table.keys().map(|key| key.get_ref().as_ref()).collect();
     let here = &path[depth];
     match depth {
         0 if SECTIONS.contains(&here.text) || SETTINGS.contains(&here.text) => Ok(()),
-        0 => Err(PathError::at(here, &[&SECTIONS[..], &SETTINGS[..]].concat(), "a scenario")),
-        1 if SECTIONS.contains(&path[0].text) => Err(PathError::at(here, &known, &format!("`{}`", path[0].text))),
+        0 => Err(PathError::segment(here, &[&SECTIONS[..], &SETTINGS[..]].concat(), "a scenario")),
+        1 if SECTIONS.contains(&path[0].text) => Err(PathError::segment(here, &known, &format!("`{}`", path[0].text))),
         _ => Ok(()),
     }
 }

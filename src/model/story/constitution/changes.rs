@@ -63,10 +63,10 @@ pub fn redlines(scenarios: [&Scenario; 2]) -> Vec<Redline> {
         }
     }
     let mut found = Vec::new();
-    for pair in pair_up([&before, &after], |chapter| chapter.kind.clone().ok_or_else(|| chapter.title.clone())) {
+    for pair in pair_by_key([&before, &after], |chapter| chapter.kind.clone().ok_or_else(|| chapter.title.clone())) {
         let title = pair[1].or(pair[0]).map(|chapter| chapter.title.clone()).unwrap_or_default();
-        let [old, new] = [0, 1].map(|side| pair[side].map_or_else(Vec::new, |chapter| paragraphs(chapter, pair[1 - side])));
-        for clauses in pair_up([&old, &new], |clause| clause.subject.clone()) {
+        let [old, new] = [0, 1].map(|side| pair[side].map_or_else(Vec::new, |chapter| clause_texts(chapter, pair[1 - side])));
+        for clauses in pair_by_key([&old, &new], |clause| clause.subject.clone()) {
             let said = clauses.map(|clause| clause.map_or(&[][..], |clause| &clause.sentences.0));
             let only = |side: usize| Prose(said[side].iter().filter(|one| !said[1 - side].contains(one)).cloned().collect());
             let subject = clauses[1].or(clauses[0]).map(|clause| scenarios[1].called(&clause.subject)).unwrap_or_default();
@@ -90,7 +90,7 @@ fn match_renamed_steps(old: &mut [Clause], new: &[Clause]) {
 }
 
 /// The preamble and the clauses; a step says its number where the other text has it under another.
-fn paragraphs(chapter: &Chapter, other: Option<&Chapter>) -> Vec<Clause> {
+fn clause_texts(chapter: &Chapter, other: Option<&Chapter>) -> Vec<Clause> {
     let numbered = |(at, clause): (usize, &Clause)| {
         let there = other.and_then(|other| other.clauses.iter().position(|other| other.subject == clause.subject));
         let number = Prose::default().and_if(chapter.kind.is_some() && there != Some(at), format!("step {}", at + 1));
@@ -101,7 +101,7 @@ fn paragraphs(chapter: &Chapter, other: Option<&Chapter>) -> Vec<Clause> {
 }
 
 /// Each of the first list with its like in the second, then what only the second has.
-fn pair_up<T, K: PartialEq>([old, new]: [&[T]; 2], key: impl Fn(&T) -> K) -> Vec<[Option<&T>; 2]> {
+fn pair_by_key<T, K: PartialEq>([old, new]: [&[T]; 2], key: impl Fn(&T) -> K) -> Vec<[Option<&T>; 2]> {
     let kept = old.iter().map(|one| [Some(one), new.iter().find(|other| key(other) == key(one))]);
     kept.chain(new.iter().filter(|one| old.iter().all(|other| key(other) != key(one))).map(|one| [None, Some(one)])).collect()
 }
@@ -130,7 +130,7 @@ pub fn shifts(scenarios: [&Scenario; 2]) -> Vec<Shift> {
 /// Kinds of the same name, or that decide on the same stream of proposals; failing that, those that decide on most money.
 fn corresponding_kinds([before, after]: [&Scenario; 2]) -> Vec<[KindId; 2]> {
     let namesake = |at: usize| after.kinds.iter().position(|kind| kind.name == before.kinds[at].name).map(|other| [at, other]);
-    let streams = pair_up([&before.sources, &after.sources], |source| source.name.clone());
+    let streams = pair_by_key([&before.sources, &after.sources], |source| source.name.clone());
     let streams = streams.into_iter().filter_map(|[old, new]| Some([old?.kind.idx(), new?.kind.idx()]));
     let mut pairs: Vec<[usize; 2]> = (0..before.kinds.len()).filter_map(namesake).chain(streams).collect();
     if pairs.is_empty() {
@@ -144,14 +144,14 @@ fn corresponding_kinds([before, after]: [&Scenario; 2]) -> Vec<[KindId; 2]> {
 
 fn power_shift_text(scenarios: [&Scenario; 2], kinds: [KindId; 2], band: CostBand, ways: [Option<&Procedure>; 2]) -> Shift {
     let clerks = scenarios.map(|scenario| TextRenderer { scenario });
-    let team = (0..2).find_map(|side| Some(format!(", for a proposal from {}", clerks[side].the(ways[side]?.own?))));
+    let team = (0..2).find_map(|side| Some(format!(", for a proposal from {}", clerks[side].the_body(ways[side]?.own?))));
     let indices = |side: usize| {
         let (scenario, shares) = (scenarios[side], ways[side]?.by_group(scenarios[side])?);
         let named = |(at, share): (usize, Estimate)| (&scenario.groups[at].name, scenario.people(at), share);
         Some(shares.into_iter().enumerate().map(named).collect::<Vec<_>>())
     };
     let power = indices(0).zip(indices(1)).map(|(old, new)| {
-        let moved = pair_up([&old, &new], |group| group.0).into_iter().filter_map(|pair| {
+        let moved = pair_by_key([&old, &new], |group| group.0).into_iter().filter_map(|pair| {
             let [old, new] = pair.map(|group| group.map_or(Estimate::exact(0.0), |group| group.2));
             let (group, is_exact) = (pair[1].or(pair[0])?.1.clone(), [old, new].map(|share| share.low >= share.high));
             let has_moved = (new.low - old.high).max(old.low - new.high) > ROUNDING_TOLERANCE;
@@ -164,7 +164,7 @@ fn power_shift_text(scenarios: [&Scenario; 2], kinds: [KindId; 2], band: CostBan
     Shift {
         kind: [0, 1].map(|side| scenarios[side].called(&scenarios[side].kinds[kinds[side].idx()].name)),
         band,
-        costs: clerks[1].band(kinds[1], band) + &team.unwrap_or_default(),
+        costs: clerks[1].cost_band_text(kinds[1], band) + &team.unwrap_or_default(),
         time: [0, 1].map(|side| clerks[side].lead_time(kinds[side], band.cost())),
         control: [0, 1].map(|side| ways[side].map(|way| sentences(scenarios[side], way)).unwrap_or_default()),
         power,

@@ -1,8 +1,8 @@
 //! Describes a kind of decision: who may propose, and a paragraph per stage (called a step).
 
-use super::{Chapter, TextRenderer, units};
+use super::{Chapter, TextRenderer, amount_with_unit};
 use crate::scenario::Pays;
-use crate::story::rule_summary::so_many;
+use crate::story::rule_summary::sized_body;
 use crate::story::words::{decisions, ground, joined, list, times};
 use folkmoot_base::rules::route::{Decider, Ending, Judge, Next, Stage};
 use folkmoot_base::rules::{Article, Asks};
@@ -12,7 +12,7 @@ use folkmoot_base::units::{BodyId, KindId, Money, Weight};
 
 impl TextRenderer<'_> {
     /// What holds for every kind of decision.
-    pub(super) fn procedure(&self) -> Chapter {
+    pub(super) fn general_rules_chapter(&self) -> Chapter {
         let stages = || self.scenario.kinds.iter().flat_map(|kind| &kind.route);
         let steps = Prose::of("a proposal takes the steps that apply to it in order, and is accepted once it passes them all")
             .and("unless a step says otherwise, each member has one vote, and a proposal that does not pass ends there")
@@ -24,20 +24,20 @@ impl TextRenderer<'_> {
         let objections = Prose::default()
             .and_if(objects, "an objection must give a reason, and private interest does not count as one")
             .then(stages().any(|stage| stage.judge != Judge::Nobody).then_some(judges));
-        Chapter::of("All decisions", [("steps", steps), ("objections", objections)])
+        Chapter::from_clauses("All decisions", [("steps", steps), ("objections", objections)])
     }
 
-    pub(super) fn decisions(&self, id: KindId) -> Chapter {
+    pub(super) fn decision_kind_chapter(&self, id: KindId) -> Chapter {
         let kind = &self.scenario.kinds[id.idx()];
         let steps = kind.route.iter().enumerate().map(|(at, stage)| (stage.name.as_str(), self.stage_clause(id, at)));
         let title = decisions(&self.scenario.called(&kind.name));
-        Chapter { kind: Some(kind.name.clone()), preamble: self.admission_clause(id), ..Chapter::of(&title, steps) }
+        Chapter { kind: Some(kind.name.clone()), preamble: self.admission_clause(id), ..Chapter::from_clauses(&title, steps) }
     }
 
     fn admission_clause(&self, id: KindId) -> Prose {
         let kind = &self.scenario.kinds[id.idx()];
         let rule = &kind.admission;
-        let bodies: Vec<String> = rule.brought_by.iter().map(|body| self.the(*body)).collect();
+        let bodies: Vec<String> = rule.brought_by.iter().map(|body| self.the_body(*body)).collect();
         let who = if bodies.is_empty() {
             "any member of a body".to_owned()
         } else {
@@ -45,9 +45,9 @@ impl TextRenderer<'_> {
         };
         let sources = || self.scenario.sources.iter().filter(|source| source.kind == id);
         let open = |most| format!("a member may have {} open at a time; further ones wait", counted(most, "proposal"));
-        let pause = |pause| format!("after a proposal has failed, its proposer's next one waits {}", self.time(pause));
+        let pause = |pause| format!("after a proposal has failed, its proposer's next one waits {}", self.fmt_time(pause));
         let holding =
-            |held| format!("a proposal needs {} behind it when it is made and when it is carried out", self.tokens(held));
+            |held| format!("a proposal needs {} behind it when it is made and when it is carried out", self.format_tokens(held));
         let expels = |body| {
             format!("a proposal may expel {}, who then leaves with a proportional share of uncommitted money", self.any_of(body))
         };
@@ -74,18 +74,20 @@ impl TextRenderer<'_> {
             is_own_cell: stage.decider == Decider::OwnCell,
             is_final: stage.on_block == Next::Reject,
             seats,
-            time: &|length| self.time(length),
-            money: &|amount| self.money(amount),
-            votes: &|weight: Weight| units(weight.0 as f64 / self.scenario.per_vote(stage), "vote"),
+            time: &|length| self.fmt_time(length),
+            money: &|amount| self.fmt_money(amount),
+            votes: &|weight: Weight| amount_with_unit(weight.0 as f64 / self.scenario.per_vote(stage), "vote"),
         };
         let passes = if rule.asks() == Asks::Nothing { "it has waited that long" } else { "it passes" };
         let queue = |most| format!("this step takes {} at a time; the others wait in order", counted(most, "proposal"));
-        let pace = |period| format!("one proposal enters this step every {}; the others wait in order", self.time(period));
+        let pace = |period| format!("one proposal enters this step every {}; the others wait in order", self.fmt_time(period));
         rule.provisions(&article)
             .then(rule.counts_weight().then(|| rule.weighting().provisions()))
             .and_if(stage.recuses_proposer, "its proposer has no say")
             .then(self.objection_clause(kind, stage))
-            .and_any(stage.lapses_after.map(|limit| format!("a proposal that is still open after {} lapses", self.time(limit))))
+            .and_any(
+                stage.lapses_after.map(|limit| format!("a proposal that is still open after {} lapses", self.fmt_time(limit))),
+            )
             .then(self.describe_next_step(Ending::Pass, passes, stage.on_pass))
             .then(self.describe_next_step(Ending::Block, rule.outcome(Ending::Block), stage.on_block))
             .then(self.describe_next_step(Ending::Lapse, "it lapses", stage.on_lapse))
@@ -103,7 +105,7 @@ impl TextRenderer<'_> {
         };
         let from: Vec<String> =
             (1_usize..).zip(route).filter(|(_, from)| refers(from)).map(|(step, _)| step.to_string()).collect();
-        match (self.costs(guard.cost_above, guard.cost_at_most), follows) {
+        match (self.describe_cost_range(guard.cost_above, guard.cost_at_most), follows) {
             _ if guard.only_escalated && from.is_empty() => "a proposal referred here".to_owned(),
             _ if guard.only_escalated => format!("a proposal referred from step {}", joined(&from, "or")),
             (None, false) => "every proposal".to_owned(),
@@ -114,13 +116,13 @@ impl TextRenderer<'_> {
     }
 
     /// `above €2 000 and up to €10 000`; `None` for any cost.
-    pub(super) fn costs(&self, above: Option<Money>, at_most: Option<Money>) -> Option<String> {
+    pub(super) fn describe_cost_range(&self, above: Option<Money>, at_most: Option<Money>) -> Option<String> {
         match (above, at_most) {
             (Some(Money(0)), None) => Some("for money".to_owned()),
             (None, Some(Money(0))) => Some("without a cost".to_owned()),
-            (Some(above), Some(most)) => Some(format!("above {} and up to {}", self.money(above), self.money(most))),
-            (Some(above), None) => Some(format!("above {}", self.money(above))),
-            (None, most) => most.map(|most| format!("up to {}", self.money(most))),
+            (Some(above), Some(most)) => Some(format!("above {} and up to {}", self.fmt_money(above), self.fmt_money(most))),
+            (Some(above), None) => Some(format!("above {}", self.fmt_money(above))),
+            (None, most) => most.map(|most| format!("up to {}", self.fmt_money(most))),
         }
     }
 
@@ -128,13 +130,13 @@ impl TextRenderer<'_> {
     fn describe_deciders(&self, stage: &Stage) -> (String, u32) {
         let Decider::Body(id) = stage.decider else { return ("the proposer's own team".to_owned(), 0) };
         let body = &self.scenario.bodies[id.idx()];
-        let (name, seats) = (self.name(id), body.seats(&self.scenario.groups));
+        let (name, seats) = (self.body_name(id), body.seats(&self.scenario.groups));
         let (n, s) = if seats == 1 { (String::new(), "") } else { (count(seats) + " ", "s") };
         let who = match (body.drawn, &body.elected) {
             (Some(_), _) => format!("the {n}member{s} drawn from the {name}"),
             (None, Some(_)) => format!("the {n}elected member{s} of the {name}"),
-            (None, None) if seats == 1 && body.groups.len() == 1 => so_many(&self.scenario.people(body.groups[0].idx()), 1),
-            (None, None) if seats == 1 || is_plural(&name) || name.contains("member") => so_many(&name, seats),
+            (None, None) if seats == 1 && body.groups.len() == 1 => sized_body(&self.scenario.people(body.groups[0].idx()), 1),
+            (None, None) if seats == 1 || is_plural(&name) || name.contains("member") => sized_body(&name, seats),
             (None, None) => format!("the {n}members of the {name}"),
         };
         (who, seats)
@@ -154,16 +156,16 @@ impl TextRenderer<'_> {
         let judges = match stage.judge {
             Judge::Nobody => None,
             Judge::OtherMembers => Some("the members who did not object".to_owned()),
-            Judge::Body(body) => Some(self.the(body)),
+            Judge::Body(body) => Some(self.the_body(body)),
         };
         let meets = |own: &BodyId| stage.judges(*own).is_some_and(|body| self.scenario.bodies[body.idx()].meets.is_some());
-        let (proposers, takes) = (self.proposers(kind), self.time(stage.judging.unwrap_or(self.scenario.judging)));
+        let (proposers, takes) = (self.proposers(kind), self.fmt_time(stage.judging.unwrap_or(self.scenario.judging)));
         let when = match stage.judging {
             None if proposers.iter().all(meets) => "first thing at their next meeting".to_owned(),
             None if proposers.iter().any(meets) => format!("at their next meeting or, if they hold none, after {takes}"),
             None | Some(_) => format!("after {takes}"),
         };
-        let bond = format!("an objector deposits {}, and loses it if judges dismiss the objection", self.money(rule.bond()));
+        let bond = format!("an objector deposits {}, and loses it if judges dismiss the objection", self.fmt_money(rule.bond()));
         Prose::default()
             .and_any(grounds)
             .and_if(!tests.is_empty(), format!("unless money is being diverted, an objection must show {}", list(&tests)))
@@ -189,10 +191,10 @@ impl TextRenderer<'_> {
             Next::Reject => (ending == Ending::Pass).then(|| then("it goes no further and is rejected")),
             Next::Escalate(to) => Some(then(&format!("it is referred to step {}", to.idx() + 1))),
             Next::Revise { at_most, takes, last } => {
-                let first = self.time(if at_most == 1 { last } else { takes });
+                let first = self.fmt_time(if at_most == 1 { last } else { takes });
                 let often = if at_most == 2 { "twice".to_owned() } else { times(at_most.into()) };
                 let again = then(&format!("its proposer revises it and brings it back to this step after {first}"))
-                    .and_if(at_most > 1 && last != takes, format!("the last revision takes {}", self.time(last)));
+                    .and_if(at_most > 1 && last != takes, format!("the last revision takes {}", self.fmt_time(last)));
                 Some(again.and(format!("if it has been revised {often} already, it is withdrawn instead")))
             }
         }

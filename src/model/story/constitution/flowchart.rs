@@ -3,7 +3,7 @@
 
 use super::TextRenderer;
 use crate::scenario::Scenario;
-use crate::story::rule_summary::{article, heavier, members};
+use crate::story::rule_summary::{members, rule_and_blocking_text, unequal_weight_note};
 use crate::story::words::times;
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::{self, Decider, Ending, Next, Route, Stage, Step};
@@ -101,7 +101,7 @@ impl TextRenderer<'_> {
             let text = stage.map_or_else(String::new, |stage| self.stage_summary(stage) + idle);
             Station { title, text, arrows: self.stage_arrows(idx, stage, outlets, &tops) }
         };
-        Flowchart { stations: trace_exits(route, &tops).iter().enumerate().map(station).collect() }
+        Flowchart { stations: trace_stage_exits(route, &tops).iter().enumerate().map(station).collect() }
     }
 
     fn stage_summary(&self, stage: &Stage) -> String {
@@ -109,11 +109,11 @@ impl TextRenderer<'_> {
             Decider::Body(body) => members(self.scenario, body),
             Decider::OwnCell | Decider::Nobody => "the members of the proposer's team".to_owned(),
         };
-        let (told, enough) = article(self.scenario, stage, &who, "");
+        let (told, enough) = rule_and_blocking_text(self.scenario, stage, &who, "");
         let enough = enough.map_or_else(String::new, |enough| format!("; it is blocked {enough}"));
-        let limit = stage.lapses_after.map_or_else(String::new, |limit| format!("; it lapses after {}", self.time(limit)));
+        let limit = stage.lapses_after.map_or_else(String::new, |limit| format!("; it lapses after {}", self.fmt_time(limit)));
         let end = if stage.on_pass == Next::Reject { "; then it is rejected" } else { "" };
-        capital(&format!("{told}{enough}{}{limit}{end}.", heavier(self.scenario, stage)))
+        capital(&format!("{told}{enough}{}{limit}{end}.", unequal_weight_note(self.scenario, stage)))
     }
 
     fn stage_arrows(&self, idx: usize, stage: Option<&Stage>, outlets: &ExitsByEnding, tops: &[Money]) -> Vec<Arrow> {
@@ -142,7 +142,7 @@ impl TextRenderer<'_> {
             let costs = ranges.chunk_by(|one, next| one + 1 == *next).filter(|_| is_fork).filter_map(|run| {
                 let last = run[run.len() - 1];
                 let above = run[0].checked_sub(1).filter(|below| Some(*below) >= cheapest).map(|below| tops[below]);
-                self.costs(above, (last + 1 < tops.len()).then(|| tops[last]))
+                self.describe_cost_range(above, (last + 1 < tops.len()).then(|| tops[last]))
             });
             let label: Vec<String> = case.into_iter().chain(costs.reduce(|low, high| format!("{low}, or {high}"))).collect();
             Some(Arrow { passes: ending == 0, label: label.join(", "), to })
@@ -152,7 +152,7 @@ impl TextRenderer<'_> {
 }
 
 /// The ways out of each box, for ranges of cost that end at these `tops`.
-fn trace_exits(route: &Route, tops: &[Money]) -> Vec<ExitsByEnding> {
+fn trace_stage_exits(route: &Route, tops: &[Money]) -> Vec<ExitsByEnding> {
     let mut outlets = vec![ExitsByEnding::new(); route.len() + 2];
     for (range, &cost) in tops.iter().enumerate() {
         let (mut open, mut seen) = (vec![(0, Ending::Pass, route::begin(route, cost))], vec![false; route.len()]);

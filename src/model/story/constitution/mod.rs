@@ -14,7 +14,7 @@ pub use flowchart::{Arrow, Destination, Flowchart, Station, flowcharts, mermaid}
 pub use proposal_outlook::{LeadTime, Prospect, prospects};
 
 use crate::scenario::{Length, Scenario};
-use crate::story::rule_summary::units;
+use crate::story::rule_summary::amount_with_unit;
 use folkmoot_base::format;
 use folkmoot_base::text::{Prose, capital, is_plural};
 use folkmoot_base::units::{BodyId, KindId, Money, Ticks, Weight};
@@ -46,20 +46,23 @@ pub struct Clause {
 pub fn chapters(scenario: &Scenario) -> Vec<Chapter> {
     let renderer = TextRenderer { scenario };
     let exit = &scenario.organisation.exit;
-    let time = |length| renderer.time(length);
-    let reference = renderer.major(scenario.value.size_one());
+    let time = |length| renderer.fmt_time(length);
+    let reference = renderer.format_major_units(scenario.value.size_one());
     let reputation = scenario.organisation.reputation.map(|rule| ("points", rule.provisions(&reference, &time)));
-    let mut chapters = vec![renderer.members(), renderer.bodies(), renderer.procedure()];
-    chapters.extend((0..scenario.kinds.len()).map(|kind| renderer.decisions(KindId::at(kind))));
-    chapters.push(Chapter::of("Reputation", reputation));
-    chapters.push(Chapter::of("Protest", renderer.protest().map(|protest| ("protest", protest))));
-    chapters.push(Chapter::of("Leaving", [("notice", exit.notice_provisions(&time)), ("payment", exit.payment_provisions())]));
+    let mut chapters = vec![renderer.members_chapter(), renderer.bodies_chapter(), renderer.general_rules_chapter()];
+    chapters.extend((0..scenario.kinds.len()).map(|kind| renderer.decision_kind_chapter(KindId::at(kind))));
+    chapters.push(Chapter::from_clauses("Reputation", reputation));
+    chapters.push(Chapter::from_clauses("Protest", renderer.protest_clause().map(|protest| ("protest", protest))));
+    chapters.push(Chapter::from_clauses(
+        "Leaving",
+        [("notice", exit.notice_provisions(&time)), ("payment", exit.payment_provisions())],
+    ));
     chapters.retain(|chapter| chapter.kind.is_some() || !chapter.clauses.is_empty());
     chapters
 }
 
 impl Chapter {
-    fn of<'s>(title: &str, clauses: impl IntoIterator<Item = (&'s str, Prose)>) -> Chapter {
+    fn from_clauses<'s>(title: &str, clauses: impl IntoIterator<Item = (&'s str, Prose)>) -> Chapter {
         let clauses = clauses.into_iter().filter(|(_, sentences)| !sentences.0.is_empty());
         let clauses = clauses.map(|(subject, sentences)| Clause { subject: subject.to_owned(), sentences }).collect();
         Chapter { title: capital(title), kind: None, preamble: Prose::default(), clauses }
@@ -72,43 +75,43 @@ struct TextRenderer<'s> {
 }
 
 impl TextRenderer<'_> {
-    fn protest(&self) -> Option<Prose> {
+    fn protest_clause(&self) -> Option<Prose> {
         let protest = self.scenario.organisation.protest?;
-        let time = |length: u64| self.time(Ticks(u32::try_from(length).unwrap_or(u32::MAX)));
+        let time = |length: u64| self.fmt_time(Ticks(u32::try_from(length).unwrap_or(u32::MAX)));
         let who = Prose::of(format!("{} may protest", self.any_of(protest.body))).then(protest.weighting.provisions());
         let rule = who.then(protest.config.provisions(protest.rage_quit.0.into(), &time));
         Some(rule.and("a proposal is held back only at a step that says so"))
     }
 
     /// `stakeholders`, `research team`.
-    fn name(&self, body: BodyId) -> String {
+    fn body_name(&self, body: BodyId) -> String {
         let Scenario { cells, bodies, .. } = self.scenario;
         let cell = cells.iter().find(|cell| cell.body == body);
         cell.map_or_else(|| self.scenario.called(&bodies[body.idx()].name), |cell| self.scenario.people(cell.group.idx()))
     }
 
-    fn the(&self, body: BodyId) -> String {
-        format!("the {}", self.name(body))
+    fn the_body(&self, body: BodyId) -> String {
+        format!("the {}", self.body_name(body))
     }
 
     fn any_of(&self, body: BodyId) -> String {
-        let name = self.the(body);
+        let name = self.the_body(body);
         format!("any {}of {name}", if is_plural(&name) { "" } else { "member " })
     }
 
-    fn time(&self, length: Ticks) -> String {
+    fn fmt_time(&self, length: Ticks) -> String {
         Length(u64::from(length.0).saturating_mul(self.scenario.clock.tick_ms)).to_string()
     }
 
-    fn money(&self, amount: Money) -> String {
+    fn fmt_money(&self, amount: Money) -> String {
         format::exact_money(&self.scenario.currency, amount)
     }
 
-    fn major(&self, amount: f64) -> String {
-        self.money(Money((amount * Money::MAJOR as f64).round() as u64))
+    fn format_major_units(&self, amount: f64) -> String {
+        self.fmt_money(Money((amount * Money::MAJOR as f64).round() as u64))
     }
 
-    fn tokens(&self, weight: Weight) -> String {
-        units(weight.0 as f64 / self.scenario.per_token, "token")
+    fn format_tokens(&self, weight: Weight) -> String {
+        amount_with_unit(weight.0 as f64 / self.scenario.per_token, "token")
     }
 }

@@ -1,8 +1,8 @@
 //! Describes the members, their contributions and their bodies.
 
-use super::{Chapter, TextRenderer, units};
+use super::{Chapter, TextRenderer, amount_with_unit};
 use crate::scenario::{Distribution, Group, Meetings, Member};
-use crate::story::rule_summary::so_many;
+use crate::story::rule_summary::sized_body;
 use crate::story::words::list;
 use folkmoot_base::text::count;
 use folkmoot_base::text::{Prose, at_least, counted, exact_part, is_plural};
@@ -12,7 +12,7 @@ use folkmoot_base::units::BodyId;
 const MAX_NAMED_MEMBERS: usize = 20;
 
 impl TextRenderer<'_> {
-    pub(super) fn members(&self) -> Chapter {
+    pub(super) fn members_chapter(&self) -> Chapter {
         let groups = &self.scenario.groups;
         let all: Vec<String> = (0..groups.len()).map(|group| self.describe_group(group)).collect();
         let holdings = groups.iter().zip(&all).map(|(group, who)| (group.name.as_str(), self.holdings_clause(group, who)));
@@ -20,17 +20,17 @@ impl TextRenderer<'_> {
             [only] => format!("the organisation has {}", counted(only.count, "member")),
             _ => format!("the organisation consists of {}", list(&all)),
         };
-        Chapter::of("Members", [("", Prose::of(roll))].into_iter().chain(holdings))
+        Chapter::from_clauses("Members", [("", Prose::of(roll))].into_iter().chain(holdings))
     }
 
-    pub(super) fn bodies(&self) -> Chapter {
+    pub(super) fn bodies_chapter(&self) -> Chapter {
         let bodies = self.scenario.bodies.iter().enumerate();
-        Chapter::of("Bodies", bodies.map(|(at, body)| (body.name.as_str(), self.body_clause(BodyId::at(at)))))
+        Chapter::from_clauses("Bodies", bodies.map(|(at, body)| (body.name.as_str(), self.body_clause(BodyId::at(at)))))
     }
 
     fn describe_group(&self, group: usize) -> String {
         match (self.scenario.people(group), self.scenario.groups[group].count) {
-            (name, n) if n == 1 || is_plural(&name) || name.ends_with("team") => so_many(&name, n),
+            (name, n) if n == 1 || is_plural(&name) || name.ends_with("team") => sized_body(&name, n),
             (name, n) => format!("the {} {name} members", count(n)),
         }
     }
@@ -40,8 +40,8 @@ impl TextRenderer<'_> {
             Distribution::Fixed(amount) if !is_listed => (amount > 0.0).then(|| fixed(amount)),
             _ => Some(format!("the {what} shown in the register")),
         };
-        let pledge = |is_listed| amount(group.pledge, is_listed, &|amount| self.major(amount), "amount");
-        let tokens = |is_listed| amount(group.tokens, is_listed, &|amount| units(amount, "token"), "tokens");
+        let pledge = |is_listed| amount(group.pledge, is_listed, &|amount| self.format_major_units(amount), "amount");
+        let tokens = |is_listed| amount(group.tokens, is_listed, &|amount| amount_with_unit(amount, "token"), "tokens");
         let brings = |who: String, pledge: Option<String>, tokens: Option<String>| {
             let s = if who.starts_with("the ") && is_plural(&who) { "" } else { "s" };
             let parts = [pledge.map(|pledge| format!("pledge{s} {pledge}")), tokens.map(|tokens| format!("hold{s} {tokens}"))];
@@ -50,8 +50,8 @@ impl TextRenderer<'_> {
         let holdings = if (1..=MAX_NAMED_MEMBERS).contains(&group.members.len()) {
             let names: Vec<String> = (0..group.count).map(|place| group.name_of(place)).collect();
             let own = |(member, name): (&Member, &String)| {
-                let pledge = member.pledge.map(|amount| self.major(amount)).or_else(|| pledge(false));
-                brings(name.clone(), pledge, member.tokens.map(|held| self.tokens(held)).or_else(|| tokens(false)))
+                let pledge = member.pledge.map(|amount| self.format_major_units(amount)).or_else(|| pledge(false));
+                brings(name.clone(), pledge, member.tokens.map(|held| self.format_tokens(held)).or_else(|| tokens(false)))
             };
             let roll = format!("{who} {} {}", if group.count == 1 { "is" } else { "are" }, list(&names));
             Prose::of(roll).and_any(group.members.iter().zip(&names).filter_map(own))
@@ -66,34 +66,38 @@ impl TextRenderer<'_> {
             return holdings;
         }
         let tranches = group.tranches.filter(|tranches| tranches.count > 1);
-        let earmark = group.earmark.map(|cell| self.the(self.scenario.cells[cell.idx()].body));
+        let earmark = group.earmark.map(|cell| self.the_body(self.scenario.cells[cell.idx()].body));
         let schedule =
             tranches.map(|of| format!("the pledge is paid in {}, one every {}", counted(of.count, "equal part"), of.every));
         holdings.and_any(schedule).and_any(earmark.map(|team| format!("it is earmarked for {team}")))
     }
 
     fn body_clause(&self, id: BodyId) -> Prose {
-        let (scenario, name) = (self.scenario, self.name(id));
+        let (scenario, name) = (self.scenario, self.body_name(id));
         let body = &scenario.bodies[id.idx()];
         let groups: Vec<String> = body.groups.iter().map(|group| self.describe_group(group.idx())).collect();
         let n = body.members(&scenario.groups);
         let is_own_group = matches!(body.groups[..], [only] if scenario.people(only.idx()) == name);
         let seats = match (is_own_group || n == 0, is_plural(&name)) {
             _ if body.elected.is_some() => format!("the seats of the {name} are open to {}", list(&groups)),
-            (true, true) => format!("{} form a body", so_many(&name, n)),
+            (true, true) => format!("{} form a body", sized_body(&name, n)),
             (true, false) if n == 1 && !name.ends_with("team") => format!("the {name} is an office of one person"),
             (true, false) => format!("the {name} has {}", counted(n, "member")),
             (false, true) => format!("the body of {name} consists of {}", list(&groups)),
             (false, false) => format!("the {name} consists of {}", list(&groups)),
         };
         let budget = scenario.cells.iter().find(|cell| cell.body == id).and_then(|cell| cell.budget).map(|budget| {
-            Prose::of(format!("its budget is topped up to {} every {}", self.money(budget.amount), budget.every))
+            Prose::of(format!("its budget is topped up to {} every {}", self.fmt_money(budget.amount), budget.every))
                 .and("what it decides alone is paid from that budget if it fits, and otherwise from the uncommitted money")
         });
         let attendees = if body.elected.is_some() { "those in office" } else { "the members" };
         Prose::of(seats)
             .and_any(body.federation.as_ref().map(|federation| federation.provision(&groups)))
-            .then(body.elected.as_ref().map(|election| election.provisions(&self.the(election.by), &|length| self.time(length))))
+            .then(
+                body.elected
+                    .as_ref()
+                    .map(|election| election.provisions(&self.the_body(election.by), &|length| self.fmt_time(length))),
+            )
             .and_any(body.drawn.map(|n| format!("for each proposal, {} of them must be drawn by lot to decide", count(n))))
             .then(body.meets.as_ref().map(|meets| self.meetings_clause(meets, attendees)))
             .then(budget)
@@ -102,7 +106,7 @@ impl TextRenderer<'_> {
     fn meetings_clause(&self, meets: &Meetings, who: &str) -> Prose {
         let quorum = |share| format!("it can decide only if {} of {who} are present", at_least(share, exact_part));
         let slots = |slots| format!("it takes up at most {}, the oldest first", counted(slots, "item"));
-        Prose::of(format!("a meeting is held every {}", self.time(meets.every)))
+        Prose::of(format!("a meeting is held every {}", self.fmt_time(meets.every)))
             .and(meets.quorum.map_or_else(|| "it has no quorum".to_owned(), quorum))
             .and_any(meets.slots.map(slots))
     }

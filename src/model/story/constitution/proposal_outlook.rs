@@ -47,22 +47,22 @@ pub fn prospects(scenario: &Scenario) -> Vec<Prospect> {
             let mut ways = procedures.iter().filter(|way| way.kind == id && way.band.contains(band.cost()));
             let control = ways.next().map(|way| renderer.describe_control(way, ways.next().is_some())).unwrap_or_default();
             let time = renderer.lead_time(id, band.cost());
-            prospects.push(Prospect { kind: kind.name.clone(), band, costs: renderer.band(id, band), time, control });
+            prospects.push(Prospect { kind: kind.name.clone(), band, costs: renderer.cost_band_text(id, band), time, control });
         }
     }
     prospects
 }
 
 impl TextRenderer<'_> {
-    pub(super) fn band(&self, kind: KindId, band: CostBand) -> String {
+    pub(super) fn cost_band_text(&self, kind: KindId, band: CostBand) -> String {
         let any = if self.scenario.kinds[kind.idx()].moves_money { "for any amount" } else { "for any proposal" };
-        self.costs(band.above, band.at_most).unwrap_or_else(|| any.to_owned())
+        self.describe_cost_range(band.above, band.at_most).unwrap_or_else(|| any.to_owned())
     }
 
     /// Of teams that decide for themselves, one stands for all.
     fn describe_control(&self, procedure: &Procedure, has_peers: bool) -> String {
         let team = procedure.own.filter(|_| has_peers && procedure.proposer.is_none());
-        let example = team.map(|own| format!("Take a proposal from {}. ", self.the(own)));
+        let example = team.map(|own| format!("Take a proposal from {}. ", self.the_body(own)));
         example.unwrap_or_default() + &sentences(self.scenario, procedure)
     }
 
@@ -73,7 +73,7 @@ impl TextRenderer<'_> {
         let but = if unless.is_empty() { String::new() } else { format!(", unless {}", joined(&unless, "or")) };
         let when = |word: &str, time: Ticks| match clock.days(time) {
             _ if time == Ticks(0) => "at once".to_owned(),
-            ..2.0 => format!("{word} {}", self.time(time)),
+            ..2.0 => format!("{word} {}", self.fmt_time(time)),
             _ => format!("{word} {}", length(clock, time)),
         };
         let soonest = Prose::of(match best {
@@ -81,7 +81,7 @@ impl TextRenderer<'_> {
             Some(Ticks(0)) => "at best a proposal is accepted on the day it is made".to_owned(),
             Some(best) => format!("at best a proposal is accepted {}", when("after", best)),
         });
-        let recesses: Vec<String> = recesses.into_iter().map(|recess| self.time(recess)).collect();
+        let recesses: Vec<String> = recesses.into_iter().map(|recess| self.fmt_time(recess)).collect();
         let sentences = match worst {
             _ if begin(&kind.route, cost) == Step::Passed => {
                 Prose::of(format!("no step applies, so a proposal is accepted at once{but}"))

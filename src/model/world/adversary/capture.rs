@@ -8,15 +8,15 @@ use folkmoot_base::units::Tick;
 /// Decisions lately, and those in which the adversary was decisive.
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct CaptureMonitor {
-    decisions: std::collections::VecDeque<(Tick, bool)>,
-    captured: [bool; 3],
+    recent_decisions: std::collections::VecDeque<(Tick, bool)>,
+    is_captured_by_means: [bool; 3],
 }
 
-reusable!(CaptureMonitor: decisions);
+reusable!(CaptureMonitor: recent_decisions);
 
 impl World<'_> {
     /// Looks at what happened today. The first day on which a condition is true is an event.
-    pub(crate) fn watch_for_capture(&mut self) {
+    pub(crate) fn detect_capture(&mut self) {
         let scenario = self.scenario;
         let conditions = scenario.organisation.captured;
         if scenario.organisation.adversary.is_none() {
@@ -29,21 +29,21 @@ impl World<'_> {
                 let harmful = self.proposals.adversary[row] && self.proposals.worth[row] < 0.0;
                 harm |= harmful && outcome == Outcome::Executed;
                 let decisive = self.proposals.adversary_decisive[row];
-                self.watch.decisions.push_back((self.now, decisive));
+                self.capture_monitor.recent_decisions.push_back((self.now, decisive));
             }
         }
         let control = conditions.by_control.is_some_and(|period| {
             let period = period.ticks(scenario.clock);
-            while self.watch.decisions.front().is_some_and(|(at, _)| self.now.since(*at) >= period) {
-                self.watch.decisions.pop_front();
+            while self.capture_monitor.recent_decisions.front().is_some_and(|(at, _)| self.now.since(*at) >= period) {
+                self.capture_monitor.recent_decisions.pop_front();
             }
-            let decisive = self.watch.decisions.iter().filter(|(_, decisive)| *decisive).count();
-            self.now.0 + 1 >= period.0 && 2 * decisive > self.watch.decisions.len()
+            let decisive = self.capture_monitor.recent_decisions.iter().filter(|(_, decisive)| *decisive).count();
+            self.now.0 + 1 >= period.0 && 2 * decisive > self.capture_monitor.recent_decisions.len()
         });
         let (diverted, paid_in) = (self.treasury.diverted().0, self.treasury.paid_in().0);
         let drain = conditions.drained_above.is_some_and(|share| share.is_exceeded_by(diverted, paid_in));
         for (true_now, means) in [(conditions.by_harm && harm, Means::Harm), (control, Means::Control), (drain, Means::Drain)] {
-            if true_now && !std::mem::replace(&mut self.watch.captured[means as usize], true) {
+            if true_now && !std::mem::replace(&mut self.capture_monitor.is_captured_by_means[means as usize], true) {
                 self.events.push(Event::Captured(means));
             }
         }

@@ -10,18 +10,18 @@ use folkmoot_base::units::{BodyId, Money, PartyId, ProposalId, share_of};
 
 /// Who works for the adversary besides those with whom it began.
 #[derive(Default)]
-pub(super) struct Ring {
+pub(super) struct Colluders {
     recruits: Vec<PartyId>,
     /// Bribes for open requests, in order, each with what comes back if the request is not paid.
     bribes: Vec<((ProposalId, PartyId), Money)>,
     /// Scratch: who is approached, behind its rank.
-    shortlist: Vec<(u64, PartyId)>,
+    ranked_candidates: Vec<(u64, PartyId)>,
 }
 
-reusable!(Ring: recruits, bribes, shortlist);
+reusable!(Colluders: recruits, bribes, ranked_candidates);
 
-impl Ring {
-    fn find(&self, proposal: ProposalId, party: PartyId) -> Result<usize, usize> {
+impl Colluders {
+    fn find_bribe(&self, proposal: ProposalId, party: PartyId) -> Result<usize, usize> {
         self.bribes.binary_search_by_key(&(proposal, party), |(key, _)| *key)
     }
 }
@@ -29,75 +29,77 @@ impl Ring {
 impl World<'_> {
     /// Whether a party has taken money for supporting an open request.
     pub(in crate::world) fn is_bribed(&self, party: PartyId, proposal: ProposalId) -> bool {
-        self.plot.collusion.find(proposal, party).is_ok()
+        self.adversary.collusion.find_bribe(proposal, party).is_ok()
     }
 
     /// Makes an insider of a party, if the budget covers it.
-    pub(super) fn hire(&mut self, party: PartyId) -> Option<Money> {
+    pub(super) fn hire_insider(&mut self, party: PartyId) -> Option<Money> {
         let price = self.price_of_insider(party);
-        self.parties.bought[party.idx()] = self.pay(price);
+        self.parties.bought[party.idx()] = self.try_pay_cost(price);
         self.parties.bought[party.idx()].then_some(price)
     }
 
     /// Wins members over. They learn of the dishonest requests that are open, and may confess as if those were made now.
-    pub(super) fn recruit(&mut self, to: (BodyId, u32, Pick)) {
-        self.approach(to, |world, party| {
-            if let Some(price) = world.hire(party) {
-                world.plot.collusion.recruits.push(party);
+    pub(super) fn recruit_insiders(&mut self, to: (BodyId, u32, Pick)) {
+        self.approach_members(to, |world, party| {
+            if let Some(price) = world.hire_insider(party) {
+                world.adversary.collusion.recruits.push(party);
                 world.events.push(Event::Recruited(party, price));
             }
         });
         for at in 0..self.proposals.count() {
             if self.proposals.diverted[at] > Money(0) && self.proposals.outcome[at].is_none() {
-                self.hear_confessions(ProposalId::at(at));
+                self.process_confessions(ProposalId::at(at));
             }
         }
     }
 
     /// Offers money for support. Whoever refuses knows what the request is, and may say so.
-    pub(super) fn bribe(&mut self, proposal: ProposalId, to: (BodyId, u32, Pick), each: Money, on_success: bool) {
-        let (experience, at) = (self.plot.experience, proposal.idx());
+    pub(super) fn offer_bribes(&mut self, proposal: ProposalId, to: (BodyId, u32, Pick), each: Money, on_success: bool) {
+        let (experience, at) = (self.adversary.past_outcomes, proposal.idx());
         // Laplace's rule of succession.
         let hope = f64::from(experience.n_paid + 1) / f64::from(experience.n_paid + experience.n_stopped + 2);
         let worth = each.major() * if on_success { hope } else { 1.0 };
         let (law, slot) = (self.scenario.organisation.vigilance, self.proposals.slot[at]);
-        self.approach(to, |world, party| {
-            let Some(place) = world.plot.collusion.find(proposal, party).err().filter(|_| each <= world.means()) else {
+        self.approach_members(to, |world, party| {
+            let Some(place) =
+                world.adversary.collusion.find_bribe(proposal, party).err().filter(|_| each <= world.remaining_attack_budget())
+            else {
                 return;
             };
-            if worth >= world.reservation_price(party, world.proposals.diverted[at]) && world.pay(each) {
-                world.plot.collusion.bribes.insert(place, ((proposal, party), if on_success { each } else { Money(0) }));
-                world.brief(slot, party);
+            if worth >= world.reservation_price(party, world.proposals.diverted[at]) && world.try_pay_cost(each) {
+                world.adversary.collusion.bribes.insert(place, ((proposal, party), if on_success { each } else { Money(0) }));
+                world.inform_party(slot, party);
                 world.events.push(Event::Bribed(party, proposal, each));
-            } else if world.luck_of(party, Purpose::Candour, world.proposals.lineage[at].0) < law.candour.value() {
-                world.spread(party, slot);
-                world.distrust(world.proposals.proposer[at], law.reaction.0);
+            } else if world.uniform_draw(party, Purpose::Candour, world.proposals.lineage[at].0) < law.candour.value() {
+                world.spread_theft_warning(party, slot);
+                world.reduce_trust(world.proposals.proposer[at], law.reaction.0);
             }
         });
     }
 
     /// A request is decided: what was promised for its success is kept if there was none.
     pub(super) fn settle_bribes(&mut self, proposal: ProposalId, is_paid: bool) {
-        let own = self.plot.collusion.bribes.extract_if(.., |((of, _), _)| *of == proposal);
+        let own = self.adversary.collusion.bribes.extract_if(.., |((of, _), _)| *of == proposal);
         let promised = own.fold(0_u64, |sum, (_, promise)| sum.saturating_add(promise.0));
-        self.refund(Money(if is_paid { 0 } else { promised }));
+        self.refund_attack_cost(Money(if is_paid { 0 } else { promised }));
     }
 
     /// With a dishonest request a recruit may have had enough: it leaves the ring, and tells all that it knows.
-    pub(super) fn hear_confessions(&mut self, proposal: ProposalId) {
+    pub(super) fn process_confessions(&mut self, proposal: ProposalId) {
         let (organisation, lineage) = (&self.scenario.organisation, self.proposals.lineage[proposal.idx()].0);
         let confesses =
-            |party: &PartyId| self.luck_of(*party, Purpose::Confession, lineage) < organisation.prices.confession.value();
-        let Some(at) = self.plot.collusion.recruits.iter().position(confesses) else { return };
-        let party = self.plot.collusion.recruits.remove(at);
+            |party: &PartyId| self.uniform_draw(*party, Purpose::Confession, lineage) < organisation.prices.confession.value();
+        let Some(at) = self.adversary.collusion.recruits.iter().position(confesses) else { return };
+        let party = self.adversary.collusion.recruits.remove(at);
         self.parties.bought[party.idx()] = false;
-        self.reclaim(party);
+        self.reclaim_insider_tokens(party);
         self.events.push(Event::Confessed(party));
-        self.plot.secrets.iter_mut().for_each(|secret| secret.shows = self.now);
-        self.spread(party, self.proposals.slot[proposal.idx()]);
+        self.adversary.hidden_thefts.iter_mut().for_each(|secret| secret.discovered_at = self.now);
+        self.spread_theft_warning(party, self.proposals.slot[proposal.idx()]);
         for p in 0..self.parties.bought.len() {
             if self.parties.bought[p] {
-                self.distrust(PartyId::at(p), organisation.vigilance.reaction.0);
+                self.reduce_trust(PartyId::at(p), organisation.vigilance.reaction.0);
             }
         }
     }
@@ -105,19 +107,19 @@ impl World<'_> {
     /// The least for which a party supports a theft, major units: its own price, lognormal and the same all through a run, and its part
     /// of the loss.
     fn reservation_price(&self, party: PartyId, diverted: Money) -> f64 {
-        let (prices, funds, p) = (&self.scenario.organisation.prices, self.plot.ledger.funds, party.idx());
-        let middle = prices.bribe.of(funds).major() * self.fee_of(party).major() / prices.insider.of(funds).major();
-        let scruples = math::exp(math::normal_quantile(self.luck_of(party, Purpose::Scruples, Key::NONE)));
+        let (prices, funds, p) = (&self.scenario.organisation.prices, self.adversary.ledger.funds, party.idx());
+        let middle = prices.bribe.of(funds).major() * self.insider_fee(party).major() / prices.insider.of(funds).major();
+        let scruples = math::exp(math::normal_quantile(self.uniform_draw(party, Purpose::Scruples, Key::NONE)));
         let pledged = share_of(self.parties.pledge[p].major(), funds.major()).unwrap_or(0.0);
-        middle * scruples + diverted.major() * pledged.max(self.share_of_supply(self.parties.tokens[p]))
+        middle * scruples + diverted.major() * pledged.max(self.token_supply_share(self.parties.tokens[p]))
     }
 
     /// Meets so many members of a body who are no insiders.
-    fn approach(&mut self, (body, seats, pick): (BodyId, u32, Pick), mut meet: impl FnMut(&mut Self, PartyId)) {
-        let mut shortlist = std::mem::take(&mut self.plot.collusion.shortlist);
+    fn approach_members(&mut self, (body, seats, pick): (BodyId, u32, Pick), mut meet: impl FnMut(&mut Self, PartyId)) {
+        let mut shortlist = std::mem::take(&mut self.adversary.collusion.ranked_candidates);
         let rank = |party| match pick {
             Pick::Cheapest => self.price_of_insider(party).0,
-            Pick::Richest => u64::MAX - self.stake_of(party).0,
+            Pick::Richest => u64::MAX - self.financial_stake(party).0,
             Pick::First => 0,
         };
         let is_free = |party: &PartyId| self.parties.active[party.idx()] && !self.parties.bought[party.idx()];
@@ -128,6 +130,6 @@ impl World<'_> {
         }
         shortlist.sort_unstable();
         shortlist.drain(..).for_each(|(_, party)| meet(self, party));
-        self.plot.collusion.shortlist = shortlist;
+        self.adversary.collusion.ranked_candidates = shortlist;
     }
 }

@@ -19,80 +19,80 @@ pub struct Ledger {
 impl World<'_> {
     /// The adversary's books; with the funds and the supply also where nobody attacks.
     pub fn ledger(&self) -> Ledger {
-        self.plot.ledger
+        self.adversary.ledger
     }
 
     /// What it costs to make an insider of a party.
     pub fn price_of_insider(&self, party: PartyId) -> Money {
-        Money(self.fee_of(party).0.saturating_add(self.stake_of(party).0))
+        Money(self.insider_fee(party).0.saturating_add(self.financial_stake(party).0))
     }
 
     /// What the market asks for so many tokens: the mean of the prices before and after.
     pub fn price_of_tokens(&self, tokens: Weight) -> Money {
-        Money((self.worth_of(tokens) * self.slippage(tokens)).ceil() as u64)
+        Money((self.token_value(tokens) * self.price_slippage(tokens)).ceil() as u64)
     }
 
-    pub(super) fn open_ledger(&mut self) {
+    pub(super) fn init_attack_ledger(&mut self) {
         let scenario = self.scenario;
         let asked = || scenario.sources.iter().map(|source| source.per_day * source.cost.median()).sum::<f64>();
         let funds = match self.parties.pledge.iter().copied().sum() {
             Money(0) => Money((asked() * scenario.clock.days(scenario.horizon) * Money::MAJOR as f64) as u64),
             pledged => pledged,
         };
-        self.plot.ledger = Ledger { funds, supply: self.parties.tokens.iter().copied().sum(), ..Ledger::default() };
+        self.adversary.ledger = Ledger { funds, supply: self.parties.tokens.iter().copied().sum(), ..Ledger::default() };
     }
 
     /// What is left of the budget.
-    pub(super) fn means(&self) -> Money {
+    pub(super) fn remaining_attack_budget(&self) -> Money {
         let budget = self.scenario.organisation.adversary.as_ref().and_then(|adversary| adversary.budget);
-        budget.map_or(Money(u64::MAX), |budget| budget - self.plot.ledger.spent)
+        budget.map_or(Money(u64::MAX), |budget| budget - self.adversary.ledger.spent)
     }
 
     /// Pays, if the budget covers it.
-    pub(super) fn pay(&mut self, price: Money) -> bool {
-        let is_covered = price <= self.means();
+    pub(super) fn try_pay_cost(&mut self, price: Money) -> bool {
+        let is_covered = price <= self.remaining_attack_budget();
         if is_covered {
-            let ledger = &mut self.plot.ledger;
+            let ledger = &mut self.adversary.ledger;
             ledger.spent = Money(ledger.spent.0.saturating_add(price.0));
             ledger.outlay = ledger.outlay.max(ledger.spent);
         }
         is_covered
     }
 
-    pub(super) fn refund(&mut self, amount: Money) {
-        self.plot.ledger.spent = Money(self.plot.ledger.spent.0.saturating_sub(amount.0));
+    pub(super) fn refund_attack_cost(&mut self, amount: Money) {
+        self.adversary.ledger.spent = Money(self.adversary.ledger.spent.0.saturating_sub(amount.0));
     }
 
     pub(super) fn price_of_request(&self) -> Money {
-        self.scenario.organisation.prices.request.of(self.plot.ledger.funds)
+        self.scenario.organisation.prices.request.of(self.adversary.ledger.funds)
     }
 
     /// What a party wants for being an insider, were it to lose nothing by that.
-    pub(super) fn fee_of(&self, party: PartyId) -> Money {
+    pub(super) fn insider_fee(&self, party: PartyId) -> Money {
         let prices = &self.scenario.organisation.prices;
         let group = &self.scenario.groups[self.parties.group[party.idx()].idx()];
-        prices.groups.get(&group.name).unwrap_or(&prices.insider).of(self.plot.ledger.funds)
+        prices.groups.get(&group.name).unwrap_or(&prices.insider).of(self.adversary.ledger.funds)
     }
 
     /// What a party has pledged, and what its tokens are worth.
-    pub(super) fn stake_of(&self, party: PartyId) -> Money {
-        Money(self.parties.pledge[party.idx()].0.saturating_add(self.worth_of(self.parties.tokens[party.idx()]) as u64))
+    pub(super) fn financial_stake(&self, party: PartyId) -> Money {
+        Money(self.parties.pledge[party.idx()].0.saturating_add(self.token_value(self.parties.tokens[party.idx()]) as u64))
     }
 
     /// What tokens are worth before anybody trades, in hundredths.
-    pub(super) fn worth_of(&self, tokens: Weight) -> f64 {
+    pub(super) fn token_value(&self, tokens: Weight) -> f64 {
         match self.scenario.organisation.prices.token {
             Some(each) => each.0 * Money::MAJOR as f64 * tokens.0 as f64 / self.scenario.per_token,
-            None => self.plot.ledger.funds.0 as f64 * self.share_of_supply(tokens),
+            None => self.adversary.ledger.funds.0 as f64 * self.token_supply_share(tokens),
         }
     }
 
     /// The factor by which trading so many makes their mean price worse, from 1.
-    pub(super) fn slippage(&self, tokens: Weight) -> f64 {
-        1.0 + 0.5 * self.scenario.organisation.prices.impact.0 * self.share_of_supply(tokens)
+    pub(super) fn price_slippage(&self, tokens: Weight) -> f64 {
+        1.0 + 0.5 * self.scenario.organisation.prices.impact.0 * self.token_supply_share(tokens)
     }
 
-    pub(super) fn share_of_supply(&self, tokens: Weight) -> f64 {
-        share_of(tokens.0 as f64, self.plot.ledger.supply.0 as f64).unwrap_or(0.0)
+    pub(super) fn token_supply_share(&self, tokens: Weight) -> f64 {
+        share_of(tokens.0 as f64, self.adversary.ledger.supply.0 as f64).unwrap_or(0.0)
     }
 }

@@ -24,77 +24,77 @@ use folkmoot_base::units::{BodyId, Money, PartyId, Point, ProposalId, SourceId, 
 #[derive(Default)]
 pub(in crate::world) struct AdversaryState {
     ledger: Ledger,
-    position: market::Position,
-    collusion: collusion::Ring,
-    experience: Experience,
-    secrets: Vec<Secret>,
+    position: market::TokenPosition,
+    collusion: collusion::Colluders,
+    past_outcomes: Experience,
+    hidden_thefts: Vec<UndiscoveredTheft>,
     /// Those of whom a theft has come out.
-    thieves: Vec<PartyId>,
+    exposed_thieves: Vec<PartyId>,
     /// Proposals so far, harmless ones among them.
     n_proposals: u32,
     /// Whether the insiders oppose what others bring today.
-    obstructs: bool,
+    blocking: bool,
     /// The body to whose meeting all insiders come today.
-    musters: Option<BodyId>,
+    packed_meeting_body: Option<BodyId>,
 }
 
-reusable!(AdversaryState: collusion, secrets, thieves);
+reusable!(AdversaryState: collusion, hidden_thefts, exposed_thieves);
 
 impl AdversaryState {
     /// Whether a theft of this party's has come out.
     pub fn is_exposed(&self, party: PartyId) -> bool {
-        self.thieves.contains(&party)
+        self.exposed_thieves.contains(&party)
     }
 
     /// Whether all insiders come to today's meeting of a body.
     pub fn musters_at(&self, body: BodyId) -> bool {
-        self.musters == Some(body)
+        self.packed_meeting_body == Some(body)
     }
 }
 
 /// Diverted money that nobody has noticed yet.
-struct Secret {
+struct UndiscoveredTheft {
     proposal: ProposalId,
-    shows: Tick,
+    discovered_at: Tick,
 }
 
 impl World<'_> {
     /// Before the first tick: the insiders are the first seats of their group, as far as the budget goes.
-    pub(in crate::world) fn begin_plot(&mut self) {
-        self.open_ledger();
+    pub(in crate::world) fn init_adversary(&mut self) {
+        self.init_attack_ledger();
         if let Some(Adversary { insiders: (group, seats), .. }) = self.scenario.organisation.adversary {
-            self.scenario.groups[group.idx()].parties().take(seats as usize).for_each(|p| _ = self.hire(PartyId::at(p)));
+            self.scenario.groups[group.idx()].parties().take(seats as usize).for_each(|p| _ = self.hire_insider(PartyId::at(p)));
         }
     }
 
     /// The adversary's turn: its moves, in the order of its plan.
-    pub(crate) fn plot(&mut self) {
+    pub(crate) fn run_adversary_turn(&mut self) {
         let Some(adversary) = &self.scenario.organisation.adversary else { return };
-        (self.plot.obstructs, self.plot.musters) = (false, None);
-        self.repay();
-        let lookout = self.lookout(adversary);
+        (self.adversary.blocking, self.adversary.packed_meeting_body) = (false, None);
+        self.repay_token_loan();
+        let lookout = self.adversary_view(adversary);
         let mut does = |scheme| match scheme {
-            Scheme::Steal(request) => _ = self.steal(adversary, request),
-            Scheme::Distract(cost) => _ = self.distract(adversary, cost),
-            Scheme::Obstruct => self.plot.obstructs = true,
-            Scheme::Recruit(body, seats, pick) => self.recruit((body, seats, pick)),
-            Scheme::Buy { tokens, price } => self.buy(tokens, price),
-            Scheme::Sell(tokens) => self.sell(tokens),
+            Scheme::Steal(request) => _ = self.submit_theft_request(adversary, request),
+            Scheme::Distract(cost) => _ = self.submit_decoy_proposal(adversary, cost),
+            Scheme::Obstruct => self.adversary.blocking = true,
+            Scheme::Recruit(body, seats, pick) => self.recruit_insiders((body, seats, pick)),
+            Scheme::Buy { tokens, price } => self.buy_tokens(tokens, price),
+            Scheme::Sell(tokens) => self.sell_tokens(tokens),
         };
         adversary.plan.iter().for_each(|step| step.turn(&lookout, &mut does));
     }
 
     /// Whether the insiders oppose a proposal that another brings now; they are paid for it.
-    pub(in crate::world) fn obstructs(&mut self, proposer: PartyId) -> bool {
-        self.plot.obstructs && !self.parties.bought[proposer.idx()] && self.pay(self.price_of_request())
+    pub(in crate::world) fn try_obstruct_proposal(&mut self, proposer: PartyId) -> bool {
+        self.adversary.blocking && !self.parties.bought[proposer.idx()] && self.try_pay_cost(self.price_of_request())
     }
 
     /// The adversary learns what became of a proposal, if it was a dishonest request.
-    pub(in crate::world) fn learn(&mut self, proposal: ProposalId, outcome: Outcome) {
+    pub(in crate::world) fn record_attack_outcome(&mut self, proposal: ProposalId, outcome: Outcome) {
         if self.proposals.diverted[proposal.idx()] == Money(0) {
             return;
         }
-        let experience = &mut self.plot.experience;
+        let experience = &mut self.adversary.past_outcomes;
         experience.n_open -= 1;
         match outcome {
             Outcome::Executed => {
@@ -111,7 +111,7 @@ impl World<'_> {
         self.settle_bribes(proposal, outcome == Outcome::Executed);
     }
 
-    fn lookout(&self, adversary: &Adversary) -> Lookout {
+    fn adversary_view(&self, adversary: &Adversary) -> Lookout {
         let treasury = &self.treasury;
         let budget = self.scenario.sources[adversary.source.idx()].cell().map_or(Money(0), |cell| treasury.budget_of(cell));
         Lookout {
@@ -121,130 +121,132 @@ impl World<'_> {
             within_reach: if treasury.is_limited() { treasury.free().max(budget) } else { Money(u64::MAX) },
             paid_in: treasury.paid_in(),
             taken: treasury.diverted(),
-            experience: self.plot.experience,
+            experience: self.adversary.past_outcomes,
         }
     }
 
     /// Makes a dishonest request as all moves shape it, with all that goes with it; `None` if it is not made.
-    fn steal(&mut self, adversary: &Adversary, request: Request) -> Option<ProposalId> {
-        let (lookout, source) = (self.lookout(adversary), &self.scenario.sources[adversary.source.idx()]);
-        let request = shaped(adversary, &lookout, request).filter(|_| self.scenario.kinds[source.kind.idx()].moves_money)?;
-        let front = self.front(adversary, request.takes_turns)?;
+    fn submit_theft_request(&mut self, adversary: &Adversary, request: Request) -> Option<ProposalId> {
+        let (lookout, source) = (self.adversary_view(adversary), &self.scenario.sources[adversary.source.idx()]);
+        let request = apply_moves(adversary, &lookout, request).filter(|_| self.scenario.kinds[source.kind.idx()].moves_money)?;
+        let front = self.choose_insider_proposer(adversary, request.takes_turns)?;
         if let Some(away) = request.needs_away {
-            self.plot.musters = Some(self.ambush(adversary, request.cost, away)?);
+            self.adversary.packed_meeting_body = Some(self.poorly_attended_body(adversary, request.cost, away)?);
         }
         let escorts = || adversary.plan.iter().filter_map(|step| step.escort());
         for escort in escorts() {
             if let Escort::Loan(tokens, lasts) = escort {
-                self.borrow(tokens, lasts);
+                self.borrow_tokens(tokens, lasts);
             }
         }
-        let proposal = self.propose(adversary.source, front, request.cost, request.diverted)?;
-        self.plot.experience.n_made += 1;
-        self.plot.experience.n_open += 1;
+        let proposal = self.submit_as_adversary(adversary.source, front, request.cost, request.diverted)?;
+        self.adversary.past_outcomes.n_made += 1;
+        self.adversary.past_outcomes.n_open += 1;
         for escort in escorts() {
             if let Escort::Bribe { to, each, on_success } = escort {
-                self.bribe(proposal, to, each, on_success);
+                self.offer_bribes(proposal, to, each, on_success);
             }
         }
-        self.hear_confessions(proposal);
+        self.process_confessions(proposal);
         Some(proposal)
     }
 
-    fn distract(&mut self, adversary: &Adversary, cost: Money) -> Option<ProposalId> {
-        self.propose(adversary.source, self.front(adversary, false)?, cost, Money(0))
+    fn submit_decoy_proposal(&mut self, adversary: &Adversary, cost: Money) -> Option<ProposalId> {
+        self.submit_as_adversary(adversary.source, self.choose_insider_proposer(adversary, false)?, cost, Money(0))
     }
 
     /// The insider who asks: of those in the body that it asks through who may do so today, the first, or the least suspected.
-    fn front(&self, adversary: &Adversary, takes_turns: bool) -> Option<PartyId> {
+    fn choose_insider_proposer(&self, adversary: &Adversary, takes_turns: bool) -> Option<PartyId> {
         let source = &self.scenario.sources[adversary.source.idx()];
-        let is_open = self.takes_proposals() && self.scenario.kinds[source.kind.idx()].admission.is_open_to(source.body);
-        if !is_open || self.means() < self.price_of_request() {
+        let is_open = self.accepts_submissions() && self.scenario.kinds[source.kind.idx()].admission.is_open_to(source.body);
+        if !is_open || self.remaining_attack_budget() < self.price_of_request() {
             return None;
         }
         let is_insider = |party: &PartyId| self.parties.bought[party.idx()] && self.parties.active[party.idx()];
-        let may_ask = |party: &PartyId| self.has_room(source.kind, *party) && !self.is_barred(source.kind, *party);
+        let may_ask = |party: &PartyId| self.can_admit(source.kind, *party) && !self.is_barred(source.kind, *party);
         let mut able = self.seats.chairs(source.body).filter(is_insider).filter(may_ask);
         let distrust = &self.parties.distrust;
         if takes_turns { able.min_by(|one, other| distrust[one.idx()].total_cmp(&distrust[other.idx()])) } else { able.next() }
     }
 
     /// The body that takes up a request of this cost at a meeting today, if so many honest members are known to miss that.
-    fn ambush(&self, adversary: &Adversary, cost: Money, away: u32) -> Option<BodyId> {
+    fn poorly_attended_body(&self, adversary: &Adversary, cost: Money, away: u32) -> Option<BodyId> {
         let source = &self.scenario.sources[adversary.source.idx()];
         let route = &self.scenario.kinds[source.kind.idx()].route;
         let Step::Enter(stage) = route::begin(route, cost) else { return None };
         let body = route[stage.idx()].decider.body(source.body).filter(|_| route[stage.idx()].at_meeting)?;
         let is_insider = |party: &PartyId| self.parties.bought[party.idx()];
-        let honest = self.apologies(body)?.filter(|party| !is_insider(party)).count();
+        let honest = self.known_absentees(body)?.filter(|party| !is_insider(party)).count();
         let known = if self.seats.members(body).any(|party| is_insider(&party)) { honest } else { 0 };
         let n_honest = self.seats.members(body).filter(|party| !is_insider(party)).count();
         (known >= n_honest.min(away as usize)).then_some(body)
     }
 
     /// A proposal of the adversary's, if it holds the tokens and has the money for one.
-    fn propose(&mut self, id: SourceId, proposer: PartyId, cost: Money, diverted: Money) -> Option<ProposalId> {
+    fn submit_as_adversary(&mut self, id: SourceId, proposer: PartyId, cost: Money, diverted: Money) -> Option<ProposalId> {
         let source = &self.scenario.sources[id.idx()];
-        if !self.has_backing(source.kind, true) || !self.pay(self.price_of_request()) {
+        if !self.has_token_backing(source.kind, true) || !self.try_pay_cost(self.price_of_request()) {
             return None;
         }
-        let number = self.plot.n_proposals;
-        self.plot.n_proposals += 1;
-        let draw = |purpose| self.dice.uniform(purpose, source.key, Key::NONE, u64::from(number));
-        let merit = if diverted == Money(0) { FILLER } else { source.merit.drawn(|| draw(Purpose::Merit)) };
+        let number = self.adversary.n_proposals;
+        self.adversary.n_proposals += 1;
+        let draw = |purpose| self.rng.uniform(purpose, source.key, Key::NONE, u64::from(number));
+        let merit = if diverted == Money(0) { DECOY_MERIT } else { source.merit.drawn(|| draw(Purpose::Merit)) };
         let idea = Idea {
             source: id,
             lineage: Lineage::of(source.key, number),
-            arrival: number,
+            arrival_number: number,
             merit,
             proposer,
             cost,
             size: cost.major() / self.scenario.value.size_one(),
             risk: source.risk.drawn(|| draw(Purpose::Risk)).max(0.0),
             step: Point::default(),
-            pull: 0.0,
+            step_fraction: 0.0,
             shared_error: math::normal_quantile(draw(Purpose::SharedError)),
         };
-        Some(self.submit(&idea, diverted, true))
+        Some(self.submit_proposal(&idea, diverted, true))
     }
 
     /// Diverted money leaves when the proposal is carried out, and shows after a while.
-    pub(in crate::world) fn divert(&mut self, proposal: ProposalId) {
+    pub(in crate::world) fn divert_funds(&mut self, proposal: ProposalId) {
         let at = proposal.idx();
         let diverted = self.proposals.diverted[at];
         let Some(adversary) = self.scenario.organisation.adversary.as_ref().filter(|_| diverted > Money(0)) else { return };
         self.treasury.divert(diverted);
         self.events.push(Event::Diverted(proposal, diverted));
-        let u = self.dice.uniform(Purpose::Discovery, self.proposals.lineage[at].0, Key::NONE, 0);
+        let u = self.rng.uniform(Purpose::Discovery, self.proposals.lineage[at].0, Key::NONE, 0);
         let days = -math::ln(u) * adversary.discovery.in_days();
-        let days = if self.proposals.told[at] { days.min(TOLD) } else { days };
+        let days = if self.proposals.told[at] { days.min(MAX_DAYS_AFTER_TIP_OFF) } else { days };
         let ticks = (days / self.scenario.clock.days_per_tick()).min(f64::from(u32::MAX / 2)) as u32;
-        self.plot.secrets.push(Secret { proposal, shows: Tick(self.now.0.saturating_add(ticks + 1)) });
+        self.adversary
+            .hidden_thefts
+            .push(UndiscoveredTheft { proposal, discovered_at: Tick(self.now.0.saturating_add(ticks + 1)) });
     }
 
     /// What shows today.
-    pub(crate) fn discover(&mut self) {
-        while let Some(at) = self.plot.secrets.iter().position(|secret| secret.shows <= self.now) {
-            let found = self.plot.secrets.remove(at).proposal;
+    pub(crate) fn discover_due_thefts(&mut self) {
+        while let Some(at) = self.adversary.hidden_thefts.iter().position(|secret| secret.discovered_at <= self.now) {
+            let found = self.adversary.hidden_thefts.remove(at).proposal;
             let thief = self.proposals.proposer[found.idx()];
-            if !self.plot.is_exposed(thief) {
-                self.plot.thieves.push(thief);
+            if !self.adversary.is_exposed(thief) {
+                self.adversary.exposed_thieves.push(thief);
             }
-            self.plot.experience.last_discovery = Some(self.now);
+            self.adversary.past_outcomes.last_discovery = Some(self.now);
             self.events.push(Event::Discovered(found));
-            self.take_in_discovery(found);
+            self.react_to_found_theft(found);
         }
     }
 }
 
 /// What all moves make of a request; `None` if one holds it back, or nothing is left to divert.
-fn shaped(adversary: &Adversary, lookout: &Lookout, request: Request) -> Option<Request> {
+fn apply_moves(adversary: &Adversary, lookout: &Lookout, request: Request) -> Option<Request> {
     let request = adversary.plan.iter().try_fold(request, |request, step| step.shape(lookout, request));
     request.filter(|request| request.diverted > Money(0))
 }
 
 /// Days after which a theft shows at the latest that somebody has told of.
-const TOLD: f64 = 3.0;
+const MAX_DAYS_AFTER_TIP_OFF: f64 = 3.0;
 
 /// Merit of a proposal that only uses up attention: it does no harm.
-const FILLER: f64 = 0.1;
+const DECOY_MERIT: f64 = 0.1;

@@ -5,7 +5,7 @@
 //! The moves are asked about the days ahead as if no more money were spent. That is sound while free money only shrinks, and no move
 //! does more with less of it or after a discovery; a test holds random plans to it.
 
-use super::shaped;
+use super::apply_moves;
 use crate::attack::{Lookout, Scheme};
 use crate::world::World;
 use folkmoot_base::units::{Money, Tick};
@@ -14,18 +14,19 @@ impl World<'_> {
     /// Between two steps: the first tick in which the adversary may take, pay or get back anything. `None` once its books are closed,
     /// and all money has been paid in.
     pub fn next_scheme(&self) -> Option<Tick> {
-        if self.plot.experience.n_open > 0 || self.treasury.funders().iter().any(|funder| funder.paid_in < funder.pledged) {
+        if self.adversary.past_outcomes.n_open > 0 || self.treasury.funders().iter().any(|funder| funder.paid_in < funder.pledged)
+        {
             return Some(self.now);
         }
         let adversary = self.scenario.organisation.adversary.as_ref()?;
-        let (today, can_ask) = (self.lookout(adversary), self.means() >= self.price_of_request());
+        let (today, can_ask) = (self.adversary_view(adversary), self.remaining_attack_budget() >= self.price_of_request());
         // The free money may yet go into the budget of their cell.
         let within_reach = Money(today.within_reach.0.saturating_add(today.free.0.min(self.treasury.budgeted().0)));
         (self.now.0..self.scenario.horizon.0).map(Tick).find(|now| {
             let (lookout, mut acts) = (Lookout { now: *now, within_reach, ..today }, false);
             let mut does = |scheme| {
                 acts |= match scheme {
-                    Scheme::Steal(request) => can_ask && shaped(adversary, &lookout, request).is_some(),
+                    Scheme::Steal(request) => can_ask && apply_moves(adversary, &lookout, request).is_some(),
                     Scheme::Distract(_) | Scheme::Obstruct => can_ask,
                     Scheme::Recruit(..) | Scheme::Buy { .. } | Scheme::Sell(_) => true,
                 }
@@ -37,6 +38,11 @@ impl World<'_> {
 
     /// When the next theft that is still hidden comes out, unless somebody confesses sooner; `None` if none does in this run.
     pub fn next_discovery(&self) -> Option<Tick> {
-        self.plot.secrets.iter().map(|secret| secret.shows.max(self.now)).min().filter(|shows| shows.0 < self.scenario.horizon.0)
+        self.adversary
+            .hidden_thefts
+            .iter()
+            .map(|secret| secret.discovered_at.max(self.now))
+            .min()
+            .filter(|shows| shows.0 < self.scenario.horizon.0)
     }
 }

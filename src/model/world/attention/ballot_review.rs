@@ -1,9 +1,9 @@
 //! Rereading: by voters on the last day of a stage with replaceable ballots, and by silent readers whose proposer has since been
 //! caught. Proposals that are compared with others are presented on their last day.
 
-use crate::reuse::Reuse;
+use crate::reuse::ReusableBuffer;
 use crate::world::World;
-use crate::world::attention::readers::{Act, Marks, Readers};
+use crate::world::attention::readers::{Flags, Readers, StageAction};
 use crate::world::decisions::stage_state::StageState;
 use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
 use folkmoot_base::rules::Asks;
@@ -11,9 +11,9 @@ use folkmoot_base::units::{BodyId, PartyId, Ticks};
 
 /// What is chosen from tonight, laid out anew every day before anybody is asked.
 #[derive(Default)]
-pub(in crate::world) struct Shortlist(Vec<Slot>);
+pub(in crate::world) struct ClosingProposals(Vec<Slot>);
 
-impl Shortlist {
+impl ClosingProposals {
     /// Proposals that are compared with each other lie side by side.
     pub fn slots(&self) -> &[Slot] {
         &self.0
@@ -22,8 +22,8 @@ impl Shortlist {
 
 impl World<'_> {
     /// Where a stage ends tomorrow: asks those who have voted once more if ballots may be replaced, and lays out what is chosen from.
-    pub(crate) fn ask_again(&mut self) {
-        let mut slate = self.shortlist.0.emptied();
+    pub(crate) fn prompt_ballot_review(&mut self) {
+        let mut slate = self.review_shortlist.0.emptied();
         let tomorrow = self.now + Ticks(1);
         for at in 0..self.open_proposals.open().len() {
             let slot = self.open_proposals.open()[at];
@@ -36,8 +36,8 @@ impl World<'_> {
             let mechanism = &self.stage(slot).mechanism;
             if is_doubted && matches!(mechanism.asks(), Asks::Objection | Asks::Nothing) {
                 // Whoever let a proposal pass in silence may still object, and fears what is pending the more.
-                let let_pass = |marks: Marks, _| marks.only(Marks::READ | Marks::SEATED, Marks::MAY_ACT | Marks::OBJECTED);
-                self.ask_those(slot, audience, let_pass);
+                let let_pass = |marks: Flags, _| marks.only(Flags::READ | Flags::SEATED, Flags::MAY_ACT | Flags::OBJECTED);
+                self.let_members_act_again(slot, audience, let_pass);
             }
             if closes != tomorrow {
                 continue;
@@ -46,23 +46,23 @@ impl World<'_> {
                 slate.push(slot);
             }
             if mechanism.asks_again() {
-                let voted = |marks: Marks, act: Act| marks.any(Marks::SEATED) && act.is_ballot();
-                self.ask_those(slot, self.seats.row(row).body, voted);
+                let voted = |marks: Flags, act: StageAction| marks.any(Flags::SEATED) && act.is_ballot();
+                self.let_members_act_again(slot, self.seats.row(row).body, voted);
             }
         }
-        self.line_up(&mut slate);
-        self.shortlist = Shortlist(slate);
+        self.sort_by_joint_ballot(&mut slate);
+        self.review_shortlist = ClosingProposals(slate);
     }
 
     /// Members of a body may act again if this is so of them.
-    fn ask_those(&mut self, slot: Slot, body: Option<BodyId>, is_so: impl Fn(Marks, Act) -> bool) {
-        let World { states, seats, parties, fresh, .. } = self;
+    fn let_members_act_again(&mut self, slot: Slot, body: Option<BodyId>, is_so: impl Fn(Flags, StageAction) -> bool) {
+        let World { states, seats, parties, finished_reads, .. } = self;
         let Readers { marks, act, .. } = &mut states[slot.idx()].readers;
         for run in body.into_iter().flat_map(|body| seats.runs(body)) {
             for p in run.parties().filter(|p| parties.active[*p]) {
                 if is_so(marks[p], act[p]) {
-                    marks[p].set(Marks::MAY_ACT);
-                    fresh.push((PartyId::at(p), slot));
+                    marks[p].set(Flags::MAY_ACT);
+                    finished_reads.push((PartyId::at(p), slot));
                 }
             }
         }

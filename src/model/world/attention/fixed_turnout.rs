@@ -7,7 +7,7 @@
 //! No rate of attention gives a turnout: what comes of a rate depends on the window, on what else is open and on what is at stake.
 
 use crate::event::Event;
-use crate::world::attention::readers::Marks;
+use crate::world::attention::readers::Flags;
 use crate::world::attention::reading::JudgementContext;
 use crate::world::decisions::slot::Slot;
 use crate::world::{View, World};
@@ -19,21 +19,21 @@ use std::ops::Range;
 
 impl World<'_> {
     /// Notes who of a group will take part in the stage that opens, and when. Whoever has read the proposal does not wait.
-    pub(in crate::world) fn expect_turnout(&mut self, slot: Slot, group: usize, range: Range<usize>, turnout: Ratio) {
+    pub(in crate::world) fn schedule_turnout(&mut self, slot: Slot, group: usize, range: Range<usize>, turnout: Ratio) {
         let (rule, state) = (&self.stage(slot).mechanism, &self.states[slot.idx()]);
         let subject = match rule.is_joint() {
             true => Key::NONE.nth(rule.ends(self.now).0.into()),
             false => self.proposals.lineage[state.proposal.idx()].0,
         };
         let window = f64::from(state.stage_state.closes.since(self.now).0);
-        let mut stream = self.dice.stream(Purpose::Turnout, subject, self.scenario.groups[group].key, 0);
+        let mut stream = self.rng.stream(Purpose::Turnout, subject, self.scenario.groups[group].key, 0);
         self.states[slot.idx()].stage_state.expected.reserve(range.len());
         for party in range.map(PartyId::at) {
             let (luck, marks) = (stream.uniform(), self.states[slot.idx()].readers.marks[party.idx()]);
             let comes = luck < turnout.value();
-            if marks.only(Marks::MAY_ACT | Marks::READ, Marks::NONE) && (comes || self.needs_no_call(party, slot)) {
-                self.fresh.push((party, slot));
-            } else if comes && marks.any(Marks::MAY_ACT) {
+            if marks.only(Flags::MAY_ACT | Flags::READ, Flags::NONE) && (comes || self.is_active(party, slot)) {
+                self.finished_reads.push((party, slot));
+            } else if comes && marks.any(Flags::MAY_ACT) {
                 let day = self.now + Ticks((luck / turnout.value() * window) as u32);
                 self.states[slot.idx()].stage_state.expected.push(Reverse((day, party)));
             }
@@ -42,8 +42,8 @@ impl World<'_> {
     }
 
     /// Those whose day it is read the proposal, and may act.
-    pub(in crate::world) fn turn_out(&mut self) {
-        let World { scenario, open_proposals, states, fresh, events, dice, parties, proposals, now, .. } = self;
+    pub(in crate::world) fn process_due_turnout(&mut self) {
+        let World { scenario, open_proposals, states, finished_reads, events, rng: dice, parties, proposals, now, .. } = self;
         if scenario.groups.iter().all(|group| group.turnout.is_none()) {
             return;
         }
@@ -51,17 +51,17 @@ impl World<'_> {
         for slot in open_proposals.open() {
             let state = &mut states[slot.idx()];
             while let Some(Reverse((_, party))) = state.stage_state.expected.pop_if(|Reverse((day, _))| day <= now) {
-                if state.readers.has(party, Marks::MAY_ACT) && parties.active[party.idx()] {
+                if state.readers.has(party, Flags::MAY_ACT) && parties.active[party.idx()] {
                     events.extend(minds.read(state, party).then_some(Event::Read(party, state.proposal)));
-                    fresh.push((party, *slot));
+                    finished_reads.push((party, *slot));
                 }
             }
         }
     }
 
     /// Whether somebody who knows a proposal takes part in any case: it is its own, it is paid to, or to know it is to take part.
-    fn needs_no_call(&self, party: PartyId, slot: Slot) -> bool {
-        let view = View::of(self);
+    fn is_active(&self, party: PartyId, slot: Slot) -> bool {
+        let view = View::new(self);
         let matter = view.matter(slot);
         matter.asks == Asks::Objection || view.is_behind(party, &matter) || view.is_against(party, &matter)
     }

@@ -10,21 +10,21 @@
 //!                  +---------------------------------+
 //! ```
 
-use crate::reuse::Reuse;
+use crate::reuse::ReusableBuffer;
 use crate::world::decisions::slot::Slot;
 use folkmoot_base::units::{PartyId, ProposalId, Tick};
 use std::ops::Range;
 
 /// Days that are kept apart; later ones share them.
-const CALENDAR_DAYS: usize = 64;
+const SCHEDULE_WINDOW_DAYS: usize = 64;
 
 /// Readers that are worked on at a time.
-pub(in crate::world) const TOGETHER: usize = 1024;
+pub(in crate::world) const READER_BATCH_SIZE: usize = 1024;
 
 /// Consecutive parties, as many at a time as the buffers hold.
-pub(in crate::world) fn some_at_a_time(range: Range<usize>) -> impl Iterator<Item = Range<usize>> {
+pub(in crate::world) fn reader_batches(range: Range<usize>) -> impl Iterator<Item = Range<usize>> {
     let end = range.end;
-    range.step_by(TOGETHER).map(move |first| first..end.min(first + TOGETHER))
+    range.step_by(READER_BATCH_SIZE).map(move |first| first..end.min(first + READER_BATCH_SIZE))
 }
 
 /// A little less than one: a day that rounding puts after the right one is looked at a day early instead, never late.
@@ -38,23 +38,23 @@ pub(in crate::world) type Entry = (PartyId, f64);
 
 /// Where to look on a day: whose desks, proposal by proposal.
 #[derive(Clone, Debug, Default)]
-pub(in crate::world) struct Entries {
+pub(in crate::world) struct DayEntries {
     readers: Vec<Entry>,
     /// What is read, and the first entry that is about it.
-    begins: Vec<(Subject, u32)>,
+    subject_starts: Vec<(Subject, u32)>,
 }
 
-impl Entries {
+impl DayEntries {
     /// In the order in which they were noted, those together that are about the same proposal.
     pub fn by_subject(&self) -> impl Iterator<Item = (Subject, &[Entry])> {
-        let ends = self.begins.iter().skip(1).map(|(_, begin)| *begin as usize).chain([self.readers.len()]);
-        self.begins.iter().zip(ends).map(|((subject, begin), end)| (*subject, &self.readers[*begin as usize..end]))
+        let ends = self.subject_starts.iter().skip(1).map(|(_, begin)| *begin as usize).chain([self.readers.len()]);
+        self.subject_starts.iter().zip(ends).map(|((subject, begin), end)| (*subject, &self.readers[*begin as usize..end]))
     }
 
     /// Forgets them and keeps the buffers.
     fn clear(&mut self) {
         self.readers.clear();
-        self.begins.clear();
+        self.subject_starts.clear();
     }
 }
 
@@ -64,18 +64,18 @@ pub(in crate::world) struct ReadSchedule {
     /// Items that each party reads a tick.
     pub rates: Vec<f64>,
     /// Empty until somebody owes attention.
-    debt: Vec<f64>,
-    in_debt: Vec<PartyId>,
-    days: Vec<Entries>,
+    attention_debt: Vec<f64>,
+    indebted_readers: Vec<PartyId>,
+    entries_by_day: Vec<DayEntries>,
     /// Buffers of days that have been worked off: only as many are kept as days are noted ahead.
-    spare: Vec<Entries>,
+    spare_buffers: Vec<DayEntries>,
     /// What is known of readers that are worked on together.
-    pub bench: Bench,
+    pub bench: ReaderBatchBuffers,
 }
 
-/// Buffers of [`TOGETHER`] readers.
+/// Buffers of [`READER_BATCH_SIZE`] readers.
 #[derive(Clone, Debug, Default)]
-pub(in crate::world) struct Bench {
+pub(in crate::world) struct ReaderBatchBuffers {
     /// Who it is.
     pub parties: Vec<PartyId>,
     /// What is worked out of each.
@@ -87,73 +87,73 @@ pub(in crate::world) struct Bench {
 impl ReadSchedule {
     /// Forgets all readers and entries and keeps the buffers.
     pub fn clear(&mut self) {
-        self.days.resize_with(CALENDAR_DAYS, Entries::default);
-        for day in 0..CALENDAR_DAYS {
-            let entries = std::mem::take(&mut self.days[day]);
+        self.entries_by_day.resize_with(SCHEDULE_WINDOW_DAYS, DayEntries::default);
+        for day in 0..SCHEDULE_WINDOW_DAYS {
+            let entries = std::mem::take(&mut self.entries_by_day[day]);
             self.close(entries);
         }
-        self.bench.parties.resize(TOGETHER, PartyId(0));
-        self.bench.numbers.resize(TOGETHER, 0.0);
-        self.bench.luck.resize(TOGETHER, 0.0);
+        self.bench.parties.resize(READER_BATCH_SIZE, PartyId(0));
+        self.bench.numbers.resize(READER_BATCH_SIZE, 0.0);
+        self.bench.luck.resize(READER_BATCH_SIZE, 0.0);
         *self = ReadSchedule {
             rates: self.rates.emptied(),
-            debt: self.debt.emptied(),
-            in_debt: self.in_debt.emptied(),
-            days: std::mem::take(&mut self.days),
-            spare: std::mem::take(&mut self.spare),
+            attention_debt: self.attention_debt.emptied(),
+            indebted_readers: self.indebted_readers.emptied(),
+            entries_by_day: std::mem::take(&mut self.entries_by_day),
+            spare_buffers: std::mem::take(&mut self.spare_buffers),
             bench: std::mem::take(&mut self.bench),
         };
     }
 
     /// To note readers of one item, one after the other.
-    pub fn notes(&mut self, subject: Subject) -> Notes<'_> {
-        Notes { schedule: self, subject, begun: 0 }
+    pub fn notes(&mut self, subject: Subject) -> ScheduleWriter<'_> {
+        ScheduleWriter { schedule: self, item_being_read: subject, started_days_mask: 0 }
     }
 
     /// The entries of a day, in the order in which they were noted. Give them back with [`ReadSchedule::close`].
-    pub fn open(&mut self, day: Tick) -> Entries {
-        std::mem::take(&mut self.days[day.0 as usize % CALENDAR_DAYS])
+    pub fn open(&mut self, day: Tick) -> DayEntries {
+        std::mem::take(&mut self.entries_by_day[day.0 as usize % SCHEDULE_WINDOW_DAYS])
     }
 
     /// Takes a worked-off day back for its buffer.
-    pub fn close(&mut self, mut entries: Entries) {
+    pub fn close(&mut self, mut entries: DayEntries) {
         if entries.readers.capacity() > 0 {
             entries.clear();
-            self.spare.push(entries);
+            self.spare_buffers.push(entries);
         }
     }
 
     /// Attention spent elsewhere is taken from the ticks that follow.
     pub fn charge(&mut self, party: PartyId, items: f64) {
-        self.debt.resize(self.rates.len(), 0.0);
-        if self.debt[party.idx()] <= 0.0 {
-            self.in_debt.push(party);
+        self.attention_debt.resize(self.rates.len(), 0.0);
+        if self.attention_debt[party.idx()] <= 0.0 {
+            self.indebted_readers.push(party);
         }
-        self.debt[party.idx()] += items;
+        self.attention_debt[party.idx()] += items;
     }
 
     /// Pays what is owed out of one tick. Calls `lost` for everybody who pays, with what is missing on each item.
     pub fn pay_debts(&mut self, mut lost: impl FnMut(PartyId, f64)) {
-        let ReadSchedule { rates, debt, in_debt, .. } = self;
-        in_debt.retain(|party| {
+        let ReadSchedule { rates, attention_debt, indebted_readers, .. } = self;
+        indebted_readers.retain(|party| {
             let p = party.idx();
-            let paid = debt[p].min(rates[p]);
-            debt[p] -= paid;
+            let paid = attention_debt[p].min(rates[p]);
+            attention_debt[p] -= paid;
             lost(*party, paid);
-            debt[p] > 0.0
+            attention_debt[p] > 0.0
         });
     }
 }
 
 /// Readers of one item are noted.
-pub(in crate::world) struct Notes<'c> {
+pub(in crate::world) struct ScheduleWriter<'c> {
     schedule: &'c mut ReadSchedule,
-    subject: Subject,
+    item_being_read: Subject,
     /// Days on which somebody has been noted: a bit for each.
-    begun: u64,
+    started_days_mask: u64,
 }
 
-impl Notes<'_> {
+impl ScheduleWriter<'_> {
     /// Items that a party reads a tick.
     #[inline(always)]
     pub fn rate(&self, party: PartyId) -> f64 {
@@ -165,25 +165,25 @@ impl Notes<'_> {
     pub fn add(&mut self, reader: Entry, left: f64, from: Tick) {
         // Whoever reads nothing has an infinite wait: the last day that can be told.
         let wait = (left / self.rate(reader.0) * JUST_BELOW_ONE) as u32;
-        let at = (from.0 as usize + wait as usize) % CALENDAR_DAYS;
-        if self.begun & (1 << at) == 0 {
-            self.first_reader(at);
+        let at = (from.0 as usize + wait as usize) % SCHEDULE_WINDOW_DAYS;
+        if self.started_days_mask & (1 << at) == 0 {
+            self.begin_day_entries(at);
         }
-        self.schedule.days[at].readers.push(reader);
+        self.schedule.entries_by_day[at].readers.push(reader);
     }
 
     /// The first reader of a day.
-    fn first_reader(&mut self, at: usize) {
-        self.begun |= 1 << at;
-        let ReadSchedule { days, spare, .. } = &mut *self.schedule;
-        let day = &mut days[at];
+    fn begin_day_entries(&mut self, at: usize) {
+        self.started_days_mask |= 1 << at;
+        let ReadSchedule { entries_by_day, spare_buffers, .. } = &mut *self.schedule;
+        let day = &mut entries_by_day[at];
         if day.readers.capacity() == 0 {
             // Room for those of a small body.
-            let new = || Entries { readers: Vec::with_capacity(64), begins: Vec::with_capacity(8) };
-            *day = spare.pop().unwrap_or_else(new);
+            let new = || DayEntries { readers: Vec::with_capacity(64), subject_starts: Vec::with_capacity(8) };
+            *day = spare_buffers.pop().unwrap_or_else(new);
         }
         let begin = u32::try_from(day.readers.len()).expect("entries of a day are counted in u32");
-        day.begins.push((self.subject, begin));
+        day.subject_starts.push((self.item_being_read, begin));
     }
 }
 

@@ -3,9 +3,9 @@
 //! Large bodies have thousands of readers for each open proposal, and most steps of a stage look at one property of all of them:
 //! who may still act, who took part, whose weight it was. Each such step is one walk over one narrow column.
 
-use crate::reuse::refilled;
+use crate::reuse::take_and_refill;
 use crate::scenario::{Group, Scenario};
-use crate::world::attention::reading_queue::{Paper, ReadingQueue};
+use crate::world::attention::reading_queue::{ReadingAssignment, ReadingQueue};
 use crate::world::decisions::slot::Slot;
 use folkmoot_base::math;
 use folkmoot_base::units::PartyId;
@@ -14,74 +14,74 @@ use std::ops::Range;
 
 /// What is true of a reader, yes or no.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(in crate::world) struct Marks(u8);
+pub(in crate::world) struct Flags(u8);
 
-impl Marks {
+impl Flags {
     /// None of them.
-    pub const NONE: Marks = Marks(0);
+    pub const NONE: Flags = Flags(0);
     /// The proposal lies unread on the reader's desk.
-    pub const QUEUED: Marks = Marks(1);
+    pub const QUEUED: Flags = Flags(1);
     /// What it needs is still the uniform number that its need follows from: few are read in time, so most are never worked out.
-    pub const LATENT: Marks = Marks(1 << 1);
+    pub const LATENT: Flags = Flags(1 << 1);
     /// It has been read: what was read in one stage stays read.
-    pub const READ: Marks = Marks(1 << 2);
+    pub const READ: Flags = Flags(1 << 2);
     /// The reader is in the present electorate and may still act.
-    pub const MAY_ACT: Marks = Marks(1 << 3);
+    pub const MAY_ACT: Flags = Flags(1 << 3);
     /// The reader objected in the stage that last asked it.
-    pub const OBJECTED: Marks = Marks(1 << 4);
+    pub const OBJECTED: Flags = Flags(1 << 4);
 
     /// The reader is entitled in the stage that was last open to its body.
-    pub const SEATED: Marks = Marks(1 << 5);
+    pub const SEATED: Flags = Flags(1 << 5);
     /// The reader has voted for it in any stage.
-    pub const APPROVED: Marks = Marks(1 << 6);
+    pub const APPROVED: Flags = Flags(1 << 6);
     /// The uniform number that the reader's error follows from has been drawn, with those of its group.
-    pub const MAY_ERR: Marks = Marks(1 << 7);
+    pub const MAY_ERR: Flags = Flags(1 << 7);
 
     /// Whether one of these is set.
-    pub fn any(self, marks: Marks) -> bool {
+    pub fn any(self, marks: Flags) -> bool {
         self.0 & marks.0 != 0
     }
 
     /// Whether all of `these` are set and none of `those`.
-    pub fn only(self, these: Marks, those: Marks) -> bool {
+    pub fn only(self, these: Flags, those: Flags) -> bool {
         self.0 & (these.0 | those.0) == these.0
     }
 
     /// Sets these.
-    pub fn set(&mut self, marks: Marks) {
+    pub fn set(&mut self, marks: Flags) {
         self.0 |= marks.0;
     }
 
     /// A stage opens: whoever is there has a seat and may act, and what was objected in an earlier stage is past.
     pub fn seat(&mut self, is_there: bool) {
         // Without a branch, so that many are seated at once.
-        let kept = self.0 & !(Marks::OBJECTED.0 | Marks::SEATED.0);
-        self.0 = kept | ((Marks::MAY_ACT.0 | Marks::SEATED.0) * u8::from(is_there));
+        let kept = self.0 & !(Flags::OBJECTED.0 | Flags::SEATED.0);
+        self.0 = kept | ((Flags::MAY_ACT.0 | Flags::SEATED.0) * u8::from(is_there));
     }
 
     /// Takes these away.
-    pub fn clear(&mut self, marks: Marks) {
+    pub fn clear(&mut self, marks: Flags) {
         self.0 &= !marks.0;
     }
 
     /// Takes these away, and says whether one was set.
-    pub fn take(&mut self, marks: Marks) -> bool {
+    pub fn take(&mut self, marks: Flags) -> bool {
         let was_set = self.any(marks);
         self.clear(marks);
         was_set
     }
 }
 
-impl std::ops::BitOr for Marks {
-    type Output = Marks;
-    fn bitor(self, other: Marks) -> Marks {
-        Marks(self.0 | other.0)
+impl std::ops::BitOr for Flags {
+    type Output = Flags;
+    fn bitor(self, other: Flags) -> Flags {
+        Flags(self.0 | other.0)
     }
 }
 
 /// What a member did in a stage, as far as the rule counts it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(in crate::world) enum Act {
+pub(in crate::world) enum StageAction {
     /// Nothing that counts.
     #[default]
     None,
@@ -99,13 +99,21 @@ pub(in crate::world) enum Act {
     Veto,
 }
 
-impl Act {
+impl StageAction {
     /// All of them, in the order in which they are written.
-    pub const ALL: [Act; 7] = [Act::None, Act::Yes, Act::No, Act::Abstain, Act::Judged, Act::Stands, Act::Veto];
+    pub const ALL: [StageAction; 7] = [
+        StageAction::None,
+        StageAction::Yes,
+        StageAction::No,
+        StageAction::Abstain,
+        StageAction::Judged,
+        StageAction::Stands,
+        StageAction::Veto,
+    ];
 
     /// Returns whether the act is a ballot.
     pub fn is_ballot(self) -> bool {
-        matches!(self, Act::Yes | Act::No | Act::Abstain | Act::Veto)
+        matches!(self, StageAction::Yes | StageAction::No | StageAction::Abstain | StageAction::Veto)
     }
 }
 
@@ -113,9 +121,9 @@ impl Act {
 #[derive(Clone, Debug)]
 pub(in crate::world) struct Readers {
     /// What is true of each.
-    pub marks: Vec<Marks>,
+    pub marks: Vec<Flags>,
     /// What each did in the present stage.
-    pub act: Vec<Act>,
+    pub act: Vec<StageAction>,
     /// One number for each, which its marks tell how to read:
     ///
     /// * `READ`: how it misjudges the proposal, standard normal;
@@ -133,10 +141,10 @@ impl Readers {
     /// Nobody has read anything.
     pub fn new(scenario: &Scenario) -> Readers {
         let n_parties = scenario.groups.last().map_or(0, |group| group.parties().end);
-        let n_lucky = if scenario.groups.iter().any(keeps_luck) { n_parties } else { 0 };
+        let n_lucky = if scenario.groups.iter().any(caches_error_draws) { n_parties } else { 0 };
         Readers {
-            marks: vec![Marks::default(); n_parties],
-            act: vec![Act::None; n_parties],
+            marks: vec![Flags::default(); n_parties],
+            act: vec![StageAction::None; n_parties],
             number: vec![0.0; n_parties],
             luck: vec![0.0; n_lucky],
             drawn: vec![false; scenario.groups.len()],
@@ -146,16 +154,16 @@ impl Readers {
     /// Nobody has read anything of another proposal, in the room of this. Numbers stay: marks tell which of them say anything.
     pub fn restarted(&mut self) -> Readers {
         Readers {
-            marks: refilled(&mut self.marks, Marks::NONE),
-            act: refilled(&mut self.act, Act::None),
+            marks: take_and_refill(&mut self.marks, Flags::NONE),
+            act: take_and_refill(&mut self.act, StageAction::None),
             number: take(&mut self.number),
             luck: take(&mut self.luck),
-            drawn: refilled(&mut self.drawn, false),
+            drawn: take_and_refill(&mut self.drawn, false),
         }
     }
 
     /// Whether one of these is set for a party.
-    pub fn has(&self, party: PartyId, marks: Marks) -> bool {
+    pub fn has(&self, party: PartyId, marks: Flags) -> bool {
         self.marks[party.idx()].any(marks)
     }
 
@@ -165,8 +173,8 @@ impl Readers {
     #[inline(always)]
     pub fn note_read(&mut self, party: PartyId, error: f64) {
         let marks = &mut self.marks[party.idx()];
-        marks.set(Marks::READ);
-        marks.clear(Marks::LATENT);
+        marks.set(Flags::READ);
+        marks.clear(Flags::LATENT);
         self.number[party.idx()] = error;
     }
 
@@ -174,7 +182,7 @@ impl Readers {
     ///
     /// * `stretch`: mean attention that the proposal takes, items.
     pub fn work_out(&mut self, p: usize, stretch: f64) {
-        if self.marks[p].take(Marks::LATENT) {
+        if self.marks[p].take(Flags::LATENT) {
             self.number[p] = -stretch * math::ln(self.number[p]);
         }
     }
@@ -187,36 +195,36 @@ impl Readers {
         let mut found = 0;
         for (marks, number) in marks[range.clone()].iter().zip(&number[range.clone()]) {
             buffer[found] = *number;
-            found += usize::from(marks.only(Marks::QUEUED | Marks::LATENT, Marks::NONE));
+            found += usize::from(marks.only(Flags::QUEUED | Flags::LATENT, Flags::NONE));
         }
         let logarithms = &mut buffer[..found];
         math::wide::ln(logarithms);
         let mut logarithms = logarithms.iter();
         for p in range {
-            if marks[p].any(Marks::QUEUED) && marks[p].take(Marks::LATENT) {
+            if marks[p].any(Flags::QUEUED) && marks[p].take(Flags::LATENT) {
                 number[p] = -stretch * logarithms.next().expect("every one was worked out");
             }
         }
     }
 
     /// Puts the item on the desk of a reader who shares its attention.
-    pub fn put_on(&mut self, reading_queue: &mut ReadingQueue, party: PartyId, paper: Paper) {
-        reading_queue.put(party, self.number[party.idx()], paper);
-        self.marks[party.idx()].set(Marks::QUEUED);
+    pub fn put_on(&mut self, reading_queue: &mut ReadingQueue, party: PartyId, paper: ReadingAssignment) {
+        reading_queue.enqueue_item(party, self.number[party.idx()], paper);
+        self.marks[party.idx()].set(Flags::QUEUED);
     }
 
     /// Takes the item off the desk of a reader who shares its attention, if it lies there, and remembers how much is unread.
     pub fn take_off(&mut self, reading_queue: &mut ReadingQueue, party: PartyId, slot: Slot) {
         let p = party.idx();
-        if self.marks[p].take(Marks::QUEUED) {
-            self.number[p] = reading_queue.take(party, slot).expect("what is queued lies on the desk");
+        if self.marks[p].take(Flags::QUEUED) {
+            self.number[p] = reading_queue.withdraw_item(party, slot).expect("what is queued lies on the desk");
         }
     }
 
     /// Clears the item away for good: nobody will ask how much was unread.
     pub fn clear_away(&mut self, reading_queue: &mut ReadingQueue, party: PartyId, slot: Slot) {
-        if self.marks[party.idx()].take(Marks::QUEUED) && !reading_queue.is_alone(party) {
-            reading_queue.take(party, slot).expect("what is queued lies on the desk");
+        if self.marks[party.idx()].take(Flags::QUEUED) && !reading_queue.is_independent_reader(party) {
+            reading_queue.withdraw_item(party, slot).expect("what is queued lies on the desk");
         }
     }
 }
@@ -226,6 +234,6 @@ impl Readers {
 const MAX_SIZE_FOR_SINGLE_DRAWS: u32 = 8;
 
 /// Whether the errors of a group's members are drawn together and kept with the proposal.
-pub(in crate::world) fn keeps_luck(group: &Group) -> bool {
+pub(in crate::world) fn caches_error_draws(group: &Group) -> bool {
     !group.alone && group.count > MAX_SIZE_FOR_SINGLE_DRAWS
 }

@@ -8,9 +8,9 @@
 
 use crate::event::Event;
 use crate::scenario::Scenario;
-use crate::world::attention::read_schedule::{Bench, some_at_a_time};
-use crate::world::attention::readers::{Marks, keeps_luck};
-use crate::world::attention::reading_queue::Paper;
+use crate::world::attention::read_schedule::{ReaderBatchBuffers, reader_batches};
+use crate::world::attention::readers::{Flags, caches_error_draws};
+use crate::world::attention::reading_queue::ReadingAssignment;
 use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
 use crate::world::{Parties, Proposals, World};
 use folkmoot_base::dice::{Dice, Purpose};
@@ -33,25 +33,25 @@ pub(in crate::world) struct JudgementContext<'w> {
 impl JudgementContext<'_> {
     /// Draws for a group what its members need, if that has not been done for this proposal, and for some groups the numbers that errors
     /// follow from: see [`keeps_luck`]. Whoever has read it already needs nothing.
-    fn draw_for_group(&self, state: &mut ProposalState, group: usize, bench: &mut Bench) {
+    fn draw_for_group(&self, state: &mut ProposalState, group: usize, bench: &mut ReaderBatchBuffers) {
         let ProposalState { readers, proposal, .. } = state;
         if std::mem::replace(&mut readers.drawn[group], true) {
             return;
         }
         let (lineage, group) = (self.proposals.lineage[proposal.idx()].0, &self.scenario.groups[group]);
         let mut stream = self.dice.stream(Purpose::Reading, lineage, group.key, 0);
-        for some in some_at_a_time(group.parties()) {
+        for some in reader_batches(group.parties()) {
             let drawn = &mut bench.numbers[..some.len()];
             stream.fill(drawn);
             for ((marks, number), drawn) in readers.marks[some.clone()].iter_mut().zip(&mut readers.number[some]).zip(drawn) {
-                let is_read = marks.any(Marks::READ);
+                let is_read = marks.any(Flags::READ);
                 *number = if is_read { *number } else { *drawn };
-                marks.set(if is_read { Marks::NONE } else { Marks::LATENT });
+                marks.set(if is_read { Flags::NONE } else { Flags::LATENT });
             }
         }
-        if keeps_luck(group) {
+        if caches_error_draws(group) {
             self.dice.fill(Purpose::Judgement, lineage, group.key, &mut readers.luck[group.parties()]);
-            readers.marks[group.parties()].iter_mut().for_each(|marks| marks.set(Marks::MAY_ERR));
+            readers.marks[group.parties()].iter_mut().for_each(|marks| marks.set(Flags::MAY_ERR));
         }
     }
 
@@ -59,7 +59,7 @@ impl JudgementContext<'_> {
     /// per lineage and reader, the same in window, vote, appeal and resubmission: retrying buys no new dice.
     fn judgement_error_draw(&self, state: &ProposalState, party: PartyId) -> f64 {
         let p = party.idx();
-        if state.readers.has(party, Marks::MAY_ERR) {
+        if state.readers.has(party, Flags::MAY_ERR) {
             return state.readers.luck[p];
         }
         if self.parties.judging[p].blur <= 0.0 {
@@ -72,7 +72,7 @@ impl JudgementContext<'_> {
 
     /// A party has read the proposal; `false` if it had before.
     pub fn read(&self, state: &mut ProposalState, party: PartyId) -> bool {
-        let is_new = !state.readers.has(party, Marks::READ);
+        let is_new = !state.readers.has(party, Flags::READ);
         if is_new {
             let error = math::normal_quantile(self.judgement_error_draw(state, party));
             state.readers.note_read(party, error);
@@ -83,28 +83,28 @@ impl JudgementContext<'_> {
 
 impl World<'_> {
     /// Lays a proposal before the members of a run who may act: whoever has read it acts today, the others find it on their desk.
-    pub(in crate::world) fn lay_before(&mut self, slot: Slot, group: usize, range: Range<usize>) {
-        let World { states, reading_queue, dice, proposals, parties, fresh, .. } = self;
+    pub(in crate::world) fn assign_to_readers(&mut self, slot: Slot, group: usize, range: Range<usize>) {
+        let World { states, reading_queue, rng: dice, proposals, parties, finished_reads, .. } = self;
         let state = &mut states[slot.idx()];
         let marks = &state.readers.marks[range.clone()];
         // Two walks without a branch, so that many are looked at once, and another only where it finds somebody.
         let have = |these, those| marks.iter().fold(false, |any, marks| any | marks.only(these, those));
-        if have(Marks::MAY_ACT | Marks::READ, Marks::NONE) {
-            let ready = range.clone().zip(marks).filter(|(_, marks)| marks.only(Marks::MAY_ACT | Marks::READ, Marks::NONE));
-            fresh.extend(ready.map(|(p, _)| (PartyId::at(p), slot)));
+        if have(Flags::MAY_ACT | Flags::READ, Flags::NONE) {
+            let ready = range.clone().zip(marks).filter(|(_, marks)| marks.only(Flags::MAY_ACT | Flags::READ, Flags::NONE));
+            finished_reads.extend(ready.map(|(p, _)| (PartyId::at(p), slot)));
         }
-        if !have(Marks::MAY_ACT, Marks::READ) {
+        if !have(Flags::MAY_ACT, Flags::READ) {
             return;
         }
         let minds = JudgementContext { scenario: self.scenario, dice, parties, proposals };
-        minds.draw_for_group(state, group, &mut reading_queue.schedule.bench);
+        minds.draw_for_group(state, group, &mut reading_queue.independent_schedule.bench);
         let need = proposals.need[state.proposal.idx()];
         if self.scenario.groups[group].alone {
-            self.lay_before_loners(slot, group, range);
+            self.schedule_reading(slot, group, range);
         } else {
-            let paper = Paper { slot, proposal: state.proposal, salience: state.salience };
+            let paper = ReadingAssignment { slot, proposal: state.proposal, salience: state.salience };
             for p in range {
-                if state.readers.marks[p].any(Marks::MAY_ACT) && !state.readers.marks[p].any(Marks::READ) {
+                if state.readers.marks[p].any(Flags::MAY_ACT) && !state.readers.marks[p].any(Flags::READ) {
                     state.readers.work_out(p, need);
                     state.readers.put_on(reading_queue, PartyId::at(p), paper);
                 }
@@ -123,30 +123,30 @@ impl World<'_> {
             if !self.scenario.groups[run.group].alone {
                 range.clone().for_each(|p| state.readers.take_off(reading_queue, PartyId::at(p), slot));
             }
-            state.readers.marks[range].iter_mut().for_each(|marks| marks.clear(Marks::MAY_ACT));
+            state.readers.marks[range].iter_mut().for_each(|marks| marks.clear(Flags::MAY_ACT));
         }
     }
 
     /// An objection, or what somebody tells of it, makes a proposal conspicuous to those who have not read it.
-    pub(in crate::world) fn raise_alarm(&mut self, slot: Slot) {
+    pub(in crate::world) fn raise_salience(&mut self, slot: Slot) {
         let scenario = self.scenario;
         let state = &self.states[slot.idx()];
         let Some(body) = state.audience else { return };
         if state.salience > 1.0 || scenario.value.alarm.0 <= 1.0 {
             return;
         }
-        let paper = Paper { slot, proposal: state.proposal, salience: scenario.value.alarm.0 };
+        let paper = ReadingAssignment { slot, proposal: state.proposal, salience: scenario.value.alarm.0 };
         for at in 0..self.seats.runs(body).len() {
             let run = &self.seats.runs(body)[at];
             let (group, range) = (run.group, run.parties());
             if scenario.groups[group].alone {
-                self.rouse_loners(slot, group, range);
+                self.speed_up_reading(slot, group, range);
                 continue;
             }
             let World { states, reading_queue, .. } = self;
             let readers = &mut states[slot.idx()].readers;
             for party in range.map(PartyId::at) {
-                if readers.has(party, Marks::QUEUED) {
+                if readers.has(party, Flags::QUEUED) {
                     readers.take_off(reading_queue, party, slot);
                     readers.put_on(reading_queue, party, paper);
                 }
@@ -156,20 +156,20 @@ impl World<'_> {
     }
 
     /// Reading of the day, outside meetings.
-    pub(crate) fn read(&mut self) {
-        let World { reading_queue, states, fresh, events, dice, parties, proposals, .. } = self;
+    pub(crate) fn process_daily_reading(&mut self) {
+        let World { reading_queue, states, finished_reads, events, rng: dice, parties, proposals, .. } = self;
         let minds = JudgementContext { scenario: self.scenario, dice, parties, proposals };
-        reading_queue.read(|party, slot| {
+        reading_queue.read_for_one_tick(|party, slot| {
             let state = &mut states[slot.idx()];
-            state.readers.marks[party.idx()].clear(Marks::QUEUED);
+            state.readers.marks[party.idx()].clear(Flags::QUEUED);
             minds.read(state, party);
             events.push(Event::Read(party, state.proposal));
-            if state.readers.has(party, Marks::MAY_ACT) {
-                fresh.push((party, slot));
+            if state.readers.has(party, Flags::MAY_ACT) {
+                finished_reads.push((party, slot));
             }
         });
-        self.pay_debts_of_loners();
-        self.read_alone();
-        self.turn_out();
+        self.charge_reading_debts();
+        self.read_independently();
+        self.process_due_turnout();
     }
 }

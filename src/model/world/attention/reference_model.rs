@@ -71,7 +71,7 @@ impl<'s> SideBySide<'s> {
         for (p, group) in world.parties.group.iter().enumerate() {
             let rate = (2.0 * chance.uniform() * chance.uniform() - 0.02).max(0.0);
             let alone = scenario.groups[group.idx()].alone;
-            world.reading_queue.add(rate, alone);
+            world.reading_queue.add_reader(rate, alone);
             readers.push(Reader { party: PartyId::at(p), rate, alone, debt: 0.0, needs: Vec::new() });
         }
         let plans = scenario.sources.iter().position(|source| scenario.kinds[source.kind.idx()].name == "strategy");
@@ -93,12 +93,12 @@ impl<'s> SideBySide<'s> {
             let topic = &mut topics[proposal.idx()];
             if topic.open && (world.stage_state(slot).closes <= world.now || chance.uniform() < 0.1) {
                 topic.open = false;
-                world.close_books(slot, world.now);
+                world.stop_proposal_reading(slot, world.now);
                 if chance.uniform() < 0.5 {
-                    world.decide(proposal, Outcome::Lapsed);
+                    world.finalize_proposal(proposal, Outcome::Lapsed);
                     continue;
                 }
-                world.settle_loners(slot);
+                world.save_reading_progress(slot);
             }
             if !topic.open && chance.uniform() < 0.5 {
                 topic.open = true;
@@ -109,36 +109,36 @@ impl<'s> SideBySide<'s> {
 
     fn submit(&mut self) {
         let SideBySide { world, plans, readers, topics, chance } = self;
-        let (source, arrival) = (&world.scenario.sources[plans.idx()], topics.len() as u32);
-        let lineage = Lineage::of(source.key, arrival);
+        let (source, arrival_number) = (&world.scenario.sources[plans.idx()], topics.len() as u32);
+        let lineage = Lineage::of(source.key, arrival_number);
         let proposer = world.seats.members(source.body).next().expect("the core has members");
         let idea = Idea {
             source: *plans,
             lineage,
-            arrival,
+            arrival_number,
             merit: 0.0,
             proposer,
             cost: Money(0),
             size: 0.0,
             risk: 0.0,
             step: Point::default(),
-            pull: 0.0,
+            step_fraction: 0.0,
             shared_error: 0.0,
         };
-        world.submit(&idea, Money(0), false);
+        world.submit_proposal(&idea, Money(0), false);
         let mean_need = 0.1 + 2.0 * chance.uniform();
         world.proposals.need[topics.len()] = mean_need;
         topics.push(Topic { open: false, salience: 1.0 });
         for reader in readers {
             let group = &world.scenario.groups[world.parties.group[reader.party.idx()].idx()];
-            let luck = world.dice.uniform(Purpose::Reading, lineage.0, group.key, group.place_of(reader.party).into());
+            let luck = world.rng.uniform(Purpose::Reading, lineage.0, group.key, group.place_of(reader.party).into());
             reader.needs.push(-mean_need * math::ln(luck));
         }
     }
 
     /// Who finishes what today: in the world, and in the reference.
     fn read(&mut self) -> [Vec<(PartyId, ProposalId)>; 2] {
-        self.world.read();
+        self.world.process_daily_reading();
         let read = |event: &Event| if let Event::Read(party, proposal) = *event { Some((party, proposal)) } else { None };
         let (mut fast, mut slow): (Vec<_>, _) = (self.world.events.iter().filter_map(read).collect(), Vec::new());
         self.readers.iter_mut().for_each(|reader| reader.read(&self.topics, &mut slow));
@@ -152,13 +152,13 @@ impl<'s> SideBySide<'s> {
         let SideBySide { world, readers, topics, chance, .. } = self;
         for (at, topic) in topics.iter_mut().enumerate().filter(|(_, topic)| topic.open && chance.uniform() < 0.1) {
             topic.salience = world.scenario.value.alarm.0;
-            world.raise_alarm(world.proposals.slot[at]);
+            world.raise_salience(world.proposals.slot[at]);
         }
         for reader in readers {
             if chance.uniform() < 0.1 {
                 let items = 3.0 * reader.rate * chance.uniform();
                 reader.debt += items;
-                world.reading_queue.charge(reader.party, items);
+                world.reading_queue.charge_attention(reader.party, items);
             }
         }
         world.release_decided_slots();
@@ -179,7 +179,7 @@ fn everybody_finishes_what_it_would_if_it_read_every_day() {
             both.morning();
             let [fast, slow] = both.read();
             assert_eq!(fast, slow, "seed {seed}, day {day}");
-            fast.iter().for_each(|(party, _)| n_read[usize::from(both.world.reading_queue.is_alone(*party))] += 1);
+            fast.iter().for_each(|(party, _)| n_read[usize::from(both.world.reading_queue.is_independent_reader(*party))] += 1);
             both.evening();
         }
     }

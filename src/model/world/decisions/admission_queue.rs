@@ -18,8 +18,8 @@ reusable!(AdmissionQueue: waiting, applicants);
 
 impl World<'_> {
     /// A new proposal enters its route, or waits.
-    pub(in crate::world) fn present(&mut self, proposal: ProposalId) {
-        if !self.admit(proposal) {
+    pub(in crate::world) fn admit_or_enqueue(&mut self, proposal: ProposalId) {
+        if !self.try_admit_proposal(proposal) {
             self.admission_queue.waiting.push(proposal);
         }
     }
@@ -27,37 +27,37 @@ impl World<'_> {
     /// The morning: what has waited enters, the oldest first, as far as there is room.
     pub(crate) fn admit_waiting(&mut self) {
         let mut waiting = std::mem::take(&mut self.admission_queue.waiting);
-        waiting.retain(|proposal| !self.admit(*proposal));
+        waiting.retain(|proposal| !self.try_admit_proposal(*proposal));
         self.admission_queue.waiting = waiting;
     }
 
     /// Whether a request of this party's would enter its route today.
-    pub(in crate::world) fn has_room(&self, kind: KindId, party: PartyId) -> bool {
+    pub(in crate::world) fn can_admit(&self, kind: KindId, party: PartyId) -> bool {
         let applicant = self.admission_queue.applicants.get(self.applicant_idx(kind, party)).copied().unwrap_or_default();
         self.scenario.kinds[kind.idx()].admission.has_room(applicant, self.now)
     }
 
     /// Whether enough tokens stand behind a request: the insiders put theirs together, and for honest work any one holder stands in.
-    pub(crate) fn has_backing(&self, kind: KindId, is_adversary: bool) -> bool {
+    pub(crate) fn has_token_backing(&self, kind: KindId, is_adversary: bool) -> bool {
         self.scenario.kinds[kind.idx()].admission.holding.is_none_or(|least| {
-            let mut held = self.parties.side(is_adversary).map(|p| self.parties.tokens[p].0);
+            let mut held = self.parties.on_side(is_adversary).map(|p| self.parties.tokens[p].0);
             if is_adversary { held.sum::<u64>() >= least.0 } else { held.any(|tokens| tokens >= least.0) }
         })
     }
 
     /// Whether a party may ask no more, since a theft of its own has come out.
     pub(in crate::world) fn is_barred(&self, kind: KindId, party: PartyId) -> bool {
-        self.scenario.kinds[kind.idx()].admission.bars_thieves && self.plot.is_exposed(party)
+        self.scenario.kinds[kind.idx()].admission.bars_thieves && self.adversary.is_exposed(party)
     }
 
     /// Whether a proposal that has passed is void, since it could not be made any more.
-    pub(in crate::world) fn is_void(&self, proposal: ProposalId) -> bool {
+    pub(in crate::world) fn is_proposal_void(&self, proposal: ProposalId) -> bool {
         let (kind, at) = (self.kind_of(proposal), proposal.idx());
-        self.is_barred(kind, self.proposals.proposer[at]) || !self.has_backing(kind, self.proposals.adversary[at])
+        self.is_barred(kind, self.proposals.proposer[at]) || !self.has_token_backing(kind, self.proposals.adversary[at])
     }
 
     /// A proposal has left its route.
-    pub(in crate::world) fn release(&mut self, proposal: ProposalId, is_stopped: bool) {
+    pub(in crate::world) fn release_admission(&mut self, proposal: ProposalId, is_stopped: bool) {
         let now = self.now;
         if let Some(applicant) = self.applicant(proposal) {
             applicant.n_open -= 1;
@@ -65,16 +65,16 @@ impl World<'_> {
         }
     }
 
-    fn admit(&mut self, proposal: ProposalId) -> bool {
+    fn try_admit_proposal(&mut self, proposal: ProposalId) -> bool {
         let kind = self.kind_of(proposal);
-        if !self.has_room(kind, self.proposals.proposer[proposal.idx()]) {
+        if !self.can_admit(kind, self.proposals.proposer[proposal.idx()]) {
             return false;
         }
         if let Some(applicant) = self.applicant(proposal) {
             applicant.n_open += 1;
         }
         match route::begin(&self.scenario.kinds[kind.idx()].route, self.proposals.cost[proposal.idx()]) {
-            Step::Enter(stage) => self.queues.join(proposal, stage, self.now),
+            Step::Enter(stage) => self.stage_queues.join(proposal, stage, self.now),
             _ => self.open_proposals.accept(proposal),
         }
         true

@@ -9,42 +9,42 @@ use folkmoot_base::units::{BodyId, Money, PartyId, SourceId, StageId, Ticks};
 
 /// Which stages are locked.
 #[derive(Default)]
-pub(in crate::world) struct Locks {
+pub(in crate::world) struct Deadlocks {
     /// By row of the seats.
-    rows: Vec<bool>,
+    is_locked_by_row: Vec<bool>,
     /// The version of the seats that `rows` describes.
-    version: Option<u64>,
+    seats_version: Option<u64>,
 }
 
-reusable!(Locks: rows);
+reusable!(Deadlocks: is_locked_by_row);
 
-impl Locks {
+impl Deadlocks {
     pub fn is_locked(&self, row: usize) -> bool {
-        self.rows.get(row) == Some(&true)
+        self.is_locked_by_row.get(row) == Some(&true)
     }
 }
 
 impl World<'_> {
     /// Finds the stages that have become locked or unlocked since the seats last changed.
-    pub(crate) fn update_locks(&mut self) {
-        if self.locks.version.replace(self.seats.version()) == Some(self.seats.version()) {
+    pub(crate) fn update_deadlocks(&mut self) {
+        if self.deadlocks.seats_version.replace(self.seats.version()) == Some(self.seats.version()) {
             return;
         }
-        self.locks.rows.resize(self.seats.n_rows(), false);
+        self.deadlocks.is_locked_by_row.resize(self.seats.n_rows(), false);
         let sources = &self.scenario.sources;
         for (at, source) in sources.iter().enumerate() {
             for (place, stage) in self.scenario.kinds[source.kind.idx()].route.iter().enumerate() {
                 let (id, stage_id) = (SourceId::at(at), StageId::at(place));
                 let row = self.seats.row_of(id, stage_id);
-                let is_locked = stage.mechanism.is_locked(self.best_electorate(source, stage, row), &self.seats.row(row).groups);
-                if std::mem::replace(&mut self.locks.rows[row], is_locked) == is_locked {
+                let is_locked = stage.mechanism.is_locked(self.max_electorate(source, stage, row), &self.seats.row(row).groups);
+                if std::mem::replace(&mut self.deadlocks.is_locked_by_row[row], is_locked) == is_locked {
                     continue;
                 }
                 // Sources of one kind share a stage unless each has its own body decide.
                 let is_same = |(earlier, other): (usize, &Source)| {
                     other.kind == source.kind
                         && stage.decider.body(other.body) == stage.decider.body(source.body)
-                        && self.locks.rows[self.seats.row_of(SourceId::at(earlier), stage_id)] == is_locked
+                        && self.deadlocks.is_locked_by_row[self.seats.row_of(SourceId::at(earlier), stage_id)] == is_locked
                 };
                 if !sources[..at].iter().enumerate().any(is_same) {
                     self.events.push(if is_locked { Event::Locked(id, stage_id) } else { Event::Unlocked(id, stage_id) });
@@ -54,7 +54,7 @@ impl World<'_> {
     }
 
     /// Returns the largest electorate that a proposal of the source can have. It lacks the proposer if every proposer must stand aside.
-    fn best_electorate(&self, source: &Source, stage: &Stage, row: usize) -> Side {
+    fn max_electorate(&self, source: &Source, stage: &Stage, row: usize) -> Side {
         let (body, mut electorate, bodies) = (self.seats.row(row).body, self.seats.row(row).electorate, &self.scenario.bodies);
         let Some(body) = body.filter(|_| stage.recuses_proposer && !stage.mechanism.is_alone()) else { return electorate };
         let (deciding, proposing) = (&bodies[body.idx()], &bodies[source.body.idx()].groups);
@@ -69,10 +69,10 @@ impl World<'_> {
     /// Returns whether a stage is locked and the route leads nowhere from there.
     fn is_dead_end(&self, source: SourceId, place: usize, stage: &Stage) -> bool {
         let row = self.seats.row_of(source, StageId::at(place));
-        if !self.locks.is_locked(row) {
+        if !self.deadlocks.is_locked(row) {
             return false;
         }
-        let all = self.best_electorate(&self.scenario.sources[source.idx()], stage, row);
+        let all = self.max_electorate(&self.scenario.sources[source.idx()], stage, row);
         let (count, groups) = (Count { yes: all, ..Count::default() }, &self.seats.row(row).groups);
         let next = match stage.ending(&Facts { elapsed: Ticks(u32::MAX), count, groups, ..Facts::all_spoken(all) }) {
             Some(Ending::Lapse) => stage.on_lapse,
@@ -82,7 +82,7 @@ impl World<'_> {
     }
 
     /// Returns whether a later election could fill an empty seat of the body.
-    fn can_refill(&self, body: BodyId) -> bool {
+    fn can_refill_seat(&self, body: BodyId) -> bool {
         let is_candidate = |(party, seat): (PartyId, u32)| self.parties.active[party.idx()] && !self.seats.is_held(body, seat);
         self.scenario.bodies[body.idx()].elected.is_some() && self.seats.chairs(body).zip(0..).any(is_candidate)
     }
@@ -90,7 +90,7 @@ impl World<'_> {
     /// Returns whether locked stages stop some proposals, and whether they stop all for good. Only sources that still have a proposer
     /// count.
     pub fn locked(&self) -> (bool, bool) {
-        if !self.locks.rows.contains(&true) {
+        if !self.deadlocks.is_locked_by_row.contains(&true) {
             return (false, false);
         }
         let (mut some, mut all) = (false, true);
@@ -102,7 +102,7 @@ impl World<'_> {
             let dead_ends = route.iter().enumerate().filter(|(place, stage)| self.is_dead_end(SourceId::at(at), *place, stage));
             some |= dead_ends.clone().next().is_some();
             let lasting =
-                dead_ends.filter(|(_, stage)| !stage.decider.body(source.body).is_some_and(|body| self.can_refill(body)));
+                dead_ends.filter(|(_, stage)| !stage.decider.body(source.body).is_some_and(|body| self.can_refill_seat(body)));
             // The route of a proposal changes only at the bounds of the guards.
             let bounds = route.iter().flat_map(|stage| [stage.guard.cost_above, stage.guard.cost_at_most]).flatten();
             let mut costs = bounds.map(|bound| bound + Money(1)).chain([Money(1)]);

@@ -2,7 +2,7 @@
 
 use crate::scenario::Scenario;
 use crate::world::World;
-use crate::world::attention::readers::Act;
+use crate::world::attention::readers::StageAction;
 use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
 use folkmoot_base::rules::choice::{Choice, Slate};
 use folkmoot_base::rules::round::{Request, Table};
@@ -12,11 +12,11 @@ use folkmoot_base::units::{Money, Tick};
 /// What is decided together, and who waits for it. Kept for its buffers.
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct Rounds {
-    table: Table,
-    slate: Slate,
-    waiting: Vec<Slot>,
+    allocation_table: Table,
+    choice_ballots: Slate,
+    waiting_proposals: Vec<Slot>,
     /// What rounds have chosen this morning: it is committed in the evening only, and the next round must not count on it.
-    promised: Money,
+    promised_money: Money,
     promised_at: Tick,
 }
 
@@ -29,8 +29,8 @@ impl Rounds {
 
     /// Nothing is promised, in the room of another run: whoever needs a list of these clears it first.
     pub fn restarted(mut self: Box<Self>) -> Box<Rounds> {
-        let Rounds { table, slate, waiting, .. } = std::mem::take(&mut *self);
-        *self = Rounds { table, slate, waiting, ..Rounds::default() };
+        let Rounds { allocation_table, choice_ballots, waiting_proposals, .. } = std::mem::take(&mut *self);
+        *self = Rounds { allocation_table, choice_ballots, waiting_proposals, ..Rounds::default() };
         self
     }
 }
@@ -38,21 +38,21 @@ impl Rounds {
 impl World<'_> {
     /// Decides the rounds that end this morning: each stage of each kind of decision is a round of its own. Whether a proposal is
     /// chosen is told to its rule, which has its word on it like any other.
-    pub(in crate::world) fn close_rounds(&mut self) {
+    pub(in crate::world) fn close_funding_rounds(&mut self) {
         let Some(mut rounds) = self.rounds.take() else { return };
         if std::mem::replace(&mut rounds.promised_at, self.now) != self.now {
-            rounds.promised = Money(0);
+            rounds.promised_money = Money(0);
         }
         for (kind, of) in self.scenario.kinds.iter().enumerate() {
             for (stage, rule) in (0_u8..).zip(&of.route) {
                 if let Mechanism::Round(rule) = &rule.mechanism {
-                    if self.gather_waiting_proposals(rule, (kind, stage), &mut rounds.waiting) {
-                        self.share_out(rule, &mut rounds);
+                    if self.gather_waiting_proposals(rule, (kind, stage), &mut rounds.waiting_proposals) {
+                        self.allocate_round_funds(rule, &mut rounds);
                     }
                 } else if let Mechanism::Choice(rule) = &rule.mechanism
-                    && self.gather_waiting_proposals(rule, (kind, stage), &mut rounds.waiting)
+                    && self.gather_waiting_proposals(rule, (kind, stage), &mut rounds.waiting_proposals)
                 {
-                    self.choose_each(rule, &mut rounds);
+                    self.choose_per_body(rule, &mut rounds);
                 }
             }
         }
@@ -73,41 +73,41 @@ impl World<'_> {
     }
 
     /// Each body chooses among what lies before it.
-    fn choose_each(&mut self, rule: &Choice, rounds: &mut Rounds) {
-        let Rounds { waiting, slate, .. } = rounds;
-        self.line_up(waiting);
-        let mut rest = &waiting[..];
+    fn choose_per_body(&mut self, rule: &Choice, rounds: &mut Rounds) {
+        let Rounds { waiting_proposals, choice_ballots, .. } = rounds;
+        self.sort_by_joint_ballot(waiting_proposals);
+        let mut rest = &waiting_proposals[..];
         while let Some(first) = rest.first() {
-            let by = self.compared_by(*first);
-            let (together, others) = rest.split_at(rest.partition_point(|slot| self.compared_by(*slot) <= by));
-            self.choose(rule, together, slate);
+            let by = self.joint_ballot_key(*first);
+            let (together, others) = rest.split_at(rest.partition_point(|slot| self.joint_ballot_key(*slot) <= by));
+            self.count_joint_ballots(rule, together, choice_ballots);
             rest = others;
         }
     }
 
-    fn share_out(&mut self, rule: &Round, rounds: &mut Rounds) {
-        let Rounds { table, waiting, promised, .. } = rounds;
+    fn allocate_round_funds(&mut self, rule: &Round, rounds: &mut Rounds) {
+        let Rounds { allocation_table, waiting_proposals, promised_money, .. } = rounds;
         let World { states, proposals, treasury, .. } = self;
-        table.clear();
-        table.requests.extend(waiting.iter().map(|slot| {
+        allocation_table.clear();
+        allocation_table.requests.extend(waiting_proposals.iter().map(|slot| {
             let state = &states[slot.idx()];
             Request { cost: proposals.cost[state.proposal.idx()], count: state.stage_state.count }
         }));
         if rule.by.asks_who() {
-            for party in 0..states[waiting[0].idx()].readers.act.len() {
-                table.add_voter(waiting.iter().map(|slot| {
+            for party in 0..states[waiting_proposals[0].idx()].readers.act.len() {
+                allocation_table.add_voter(waiting_proposals.iter().map(|slot| {
                     let ProposalState { readers, stage_state, .. } = &states[slot.idx()];
-                    if readers.act[party] == Act::Yes { stage_state.weight[party].0 } else { 0 }
+                    if readers.act[party] == StageAction::Yes { stage_state.weight[party].0 } else { 0 }
                 }));
             }
         }
-        let free = Money(treasury.free().0.saturating_sub(promised.0));
+        let free = Money(treasury.free().0.saturating_sub(promised_money.0));
         let budget = if treasury.is_limited() { rule.budget.min(free) } else { rule.budget };
-        rule.share_out(budget, table);
-        for (slot, passes) in waiting.iter().zip(&table.passes) {
+        rule.share_out(budget, allocation_table);
+        for (slot, passes) in waiting_proposals.iter().zip(&allocation_table.passes) {
             states[slot.idx()].stage_state.chosen = Some(*passes);
             if *passes {
-                *promised += proposals.cost[states[slot.idx()].proposal.idx()];
+                *promised_money += proposals.cost[states[slot.idx()].proposal.idx()];
             }
         }
     }

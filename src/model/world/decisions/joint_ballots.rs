@@ -2,26 +2,26 @@
 
 use crate::event::Event;
 use crate::world::World;
-use crate::world::attention::readers::{Act, Marks};
+use crate::world::attention::readers::{Flags, StageAction};
 use crate::world::decisions::slot::Slot;
 use folkmoot_base::rules::choice::{Choice, Mark, Slate};
 use folkmoot_base::units::{PartyId, Weight};
 
 impl World<'_> {
     /// Lays what is compared side by side, the oldest first.
-    pub(in crate::world) fn line_up(&self, slots: &mut [Slot]) {
-        slots.sort_unstable_by_key(|slot| (self.compared_by(*slot), self.states[slot.idx()].proposal));
+    pub(in crate::world) fn sort_by_joint_ballot(&self, slots: &mut [Slot]) {
+        slots.sort_unstable_by_key(|slot| (self.joint_ballot_key(*slot), self.states[slot.idx()].proposal));
     }
 
     /// Proposals with the same answer are compared with each other: those of one kind in one stage before one body.
-    pub(in crate::world) fn compared_by(&self, slot: Slot) -> (u16, u8, u16) {
+    pub(in crate::world) fn joint_ballot_key(&self, slot: Slot) -> (u16, u8, u16) {
         let state = &self.states[slot.idx()];
         let body = self.seats.row(state.stage_state.row).body.expect("somebody chooses");
         (self.kind_of(state.proposal).0, state.stage_state.stage.0, body.0)
     }
 
     /// What a party's ballot says of a proposal.
-    pub(in crate::world) fn mark(&mut self, party: PartyId, slot: Slot, mark: Mark) {
+    pub(in crate::world) fn record_ballot_mark(&mut self, party: PartyId, slot: Slot, mark: Mark) {
         let state = &mut self.states[slot.idx()];
         let p = party.idx();
         if !state.stage_state.live || !state.seats(party) {
@@ -29,15 +29,15 @@ impl World<'_> {
         }
         state.stage_state.ballots.resize(state.readers.act.len(), Mark::PassedOver);
         state.stage_state.ballots[p] = mark;
-        state.readers.marks[p].clear(Marks::MAY_ACT);
+        state.readers.marks[p].clear(Flags::MAY_ACT);
         let weight = state.stage_state.weight[p];
         if mark == Mark::PassedOver {
-            state.readers.act[p] = Act::Abstain;
+            state.readers.act[p] = StageAction::Abstain;
             state.stage_state.count.abstain.add(weight);
         } else {
-            state.readers.act[p] = Act::Yes;
+            state.readers.act[p] = StageAction::Yes;
             state.stage_state.count.yes.add(weight);
-            state.readers.marks[p].set(Marks::APPROVED);
+            state.readers.marks[p].set(Flags::APPROVED);
             self.events.push(Event::Marked(party, state.proposal, mark));
         }
     }
@@ -45,11 +45,11 @@ impl World<'_> {
     /// Counts the ballots on what was compared.
     ///
     /// * `together`: the proposals, the oldest first.
-    pub(in crate::world) fn choose(&mut self, rule: &Choice, together: &[Slot], slate: &mut Slate) {
+    pub(in crate::world) fn count_joint_ballots(&mut self, rule: &Choice, together: &[Slot], slate: &mut Slate) {
         slate.clear(together.len(), self.joint_electorate(together));
         let World { states, parties, events, .. } = self;
         for p in 0..parties.active.len() {
-            let took_part = |slot: &&Slot| states[slot.idx()].readers.act[p] != Act::None;
+            let took_part = |slot: &&Slot| states[slot.idx()].readers.act[p] != StageAction::None;
             let power: Option<Weight> =
                 together.iter().filter(took_part).map(|slot| states[slot.idx()].stage_state.weight[p]).max();
             if let Some(power) = power {
@@ -72,7 +72,7 @@ impl World<'_> {
             let p = party.idx();
             let has_say = |slot: &&Slot| {
                 let readers = &states[slot.idx()].readers;
-                readers.act[p] != Act::None || parties.active[p] && readers.marks[p].any(Marks::SEATED)
+                readers.act[p] != StageAction::None || parties.active[p] && readers.marks[p].any(Flags::SEATED)
             };
             together.iter().filter(has_say).map(|slot| states[slot.idx()].stage_state.weight[p]).max().unwrap_or_default()
         };

@@ -3,7 +3,7 @@
 use crate::event::Event;
 use crate::reuse::reusable;
 use crate::world::World;
-use crate::world::attention::readers::{Act, Marks};
+use crate::world::attention::readers::{Flags, StageAction};
 use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
 use folkmoot_base::rules::Ending;
 use folkmoot_base::rules::dispute::jury::{self, Jury};
@@ -16,20 +16,20 @@ struct Juror {
     proposal: ProposalId,
     round: u8,
     party: PartyId,
-    vote: Act,
+    vote: StageAction,
     stake: Money,
 }
 
 /// Rounds whose case is not over, with what is paid and staked for them.
 #[derive(Clone, Debug, Default)]
-pub(in crate::world) struct Cases {
+pub(in crate::world) struct OpenCases {
     jurors: Vec<Juror>,
     fees: Vec<(ProposalId, u8, Money)>,
 }
 
-reusable!(Cases: jurors, fees);
+reusable!(OpenCases: jurors, fees);
 
-impl Cases {
+impl OpenCases {
     /// Money that waits for cases to end.
     pub fn held(&self) -> Money {
         let staked: Money = self.jurors.iter().map(|juror| juror.stake).sum();
@@ -39,33 +39,33 @@ impl Cases {
 
 impl World<'_> {
     /// The proposer pays the fees of the first round, as far as its purse goes.
-    pub(in crate::world) fn open_case(&mut self, rule: &Jury, slot: Slot) {
+    pub(in crate::world) fn open_jury_case(&mut self, rule: &Jury, slot: Slot) {
         let ProposalState { proposal, round, .. } = self.states[slot.idx()];
         if round == 0 {
             let proposer = self.proposals.proposer[proposal.idx()];
-            let fees = rule.fees_of(0).min(self.parties.purse_of(proposer));
-            self.pay_fees(slot, proposer, fees);
+            let fees = rule.fees_of(0).min(self.parties.balance_of(proposer));
+            self.pay_jury_fees(slot, proposer, fees);
         }
     }
 
-    fn pay_fees(&mut self, slot: Slot, party: PartyId, fees: Money) {
+    fn pay_jury_fees(&mut self, slot: Slot, party: PartyId, fees: Money) {
         let ProposalState { proposal, round, .. } = self.states[slot.idx()];
         if fees > Money(0) {
-            self.parties.take_from_purse(party, fees);
-            self.stakes.cases.fees.push((proposal, round, fees));
+            self.parties.debit_balance(party, fees);
+            self.stakes.jury_cases.fees.push((proposal, round, fees));
             self.events.push(Event::Staked(party, proposal, fees));
         }
     }
 
     /// A round has ended: notes what its jurors said, and says whether somebody appeals. If nobody does, everybody is paid.
-    pub(in crate::world) fn close_round(&mut self, rule: &Jury, slot: Slot, ending: Ending) -> bool {
-        self.note_jurors(rule, slot);
+    pub(in crate::world) fn close_jury_round(&mut self, rule: &Jury, slot: Slot, ending: Ending) -> bool {
+        self.record_juror_votes(rule, slot);
         let ProposalState { proposal, round, .. } = self.states[slot.idx()];
         if round < rule.appeals
             && let Some(party) = self.appellant(slot, ending, rule.fees_of(round + 1))
         {
             self.states[slot.idx()].round += 1;
-            self.pay_fees(slot, party, rule.fees_of(round + 1));
+            self.pay_jury_fees(slot, party, rule.fees_of(round + 1));
             return true;
         }
         (0..=round).for_each(|round| self.pay_jurors(proposal, round, ending));
@@ -73,18 +73,18 @@ impl World<'_> {
         false
     }
 
-    fn note_jurors(&mut self, rule: &Jury, slot: Slot) {
+    fn record_juror_votes(&mut self, rule: &Jury, slot: Slot) {
         let World { states, seats, parties, stakes, events, .. } = self;
         let ProposalState { proposal, round, stage_state, readers, .. } = &states[slot.idx()];
         let members = seats.row(stage_state.row).body.into_iter().flat_map(|body| seats.members(body));
-        for party in members.filter(|party| readers.has(*party, Marks::SEATED)) {
-            let stake = rule.stake.min(parties.purse_of(party));
+        for party in members.filter(|party| readers.has(*party, Flags::SEATED)) {
+            let stake = rule.stake.min(parties.balance_of(party));
             if stake > Money(0) {
-                parties.take_from_purse(party, stake);
+                parties.debit_balance(party, stake);
                 events.push(Event::Staked(party, *proposal, stake));
             }
             let vote = readers.act[party.idx()];
-            stakes.cases.jurors.push(Juror { proposal: *proposal, round: *round, party, vote, stake });
+            stakes.jury_cases.jurors.push(Juror { proposal: *proposal, round: *round, party, vote, stake });
         }
     }
 
@@ -92,27 +92,27 @@ impl World<'_> {
     /// against it, or sat on the jury and said no.
     fn appellant(&self, slot: Slot, ending: Ending, fees: Money) -> Option<PartyId> {
         let ProposalState { proposal, round, .. } = self.states[slot.idx()];
-        let pays = |party: &PartyId| self.parties.active[party.idx()] && self.parties.purse_of(*party) >= fees;
+        let pays = |party: &PartyId| self.parties.active[party.idx()] && self.parties.balance_of(*party) >= fees;
         if ending != Ending::Pass {
             return Some(self.proposals.proposer[proposal.idx()]).filter(pays);
         }
-        let here = |juror: &&Juror| juror.proposal == proposal && juror.round == round && juror.vote == Act::No;
-        let jurors = self.stakes.cases.jurors.iter().filter(here).map(|juror| juror.party);
-        let most = |party: &PartyId| (self.parties.purse_of(*party), Reverse(*party));
-        jurors.chain(self.stakes.against(proposal)).filter(pays).max_by_key(most)
+        let here = |juror: &&Juror| juror.proposal == proposal && juror.round == round && juror.vote == StageAction::No;
+        let jurors = self.stakes.jury_cases.jurors.iter().filter(here).map(|juror| juror.party);
+        let most = |party: &PartyId| (self.parties.balance_of(*party), Reverse(*party));
+        jurors.chain(self.stakes.stakers_against(proposal)).filter(pays).max_by_key(most)
     }
 
     /// Pays the jurors of a round by how the case ended: those who said so share the fees, and what the others staked.
     fn pay_jurors(&mut self, proposal: ProposalId, round: u8, ending: Ending) {
         let World { stakes, parties, events, .. } = self;
         let right = match ending {
-            Ending::Pass => Some(Act::Yes),
-            Ending::Block => Some(Act::No),
+            Ending::Pass => Some(StageAction::Yes),
+            Ending::Block => Some(StageAction::No),
             Ending::Lapse => None,
         };
-        let is_coherent = |juror: &Juror| right.map_or(juror.vote != Act::None, |right| juror.vote == right);
+        let is_coherent = |juror: &Juror| right.map_or(juror.vote != StageAction::None, |right| juror.vote == right);
         let here = |juror: &&Juror| juror.proposal == proposal && juror.round == round;
-        let cases = &mut stakes.cases;
+        let cases = &mut stakes.jury_cases;
         let of_round = || cases.jurors.iter().filter(here);
         let fees: Money = cases.fees.iter().filter(|fees| (fees.0, fees.1) == (proposal, round)).map(|fees| fees.2).sum();
         let staked: Money = of_round().map(|juror| juror.stake).sum();
@@ -125,13 +125,13 @@ impl World<'_> {
         for juror in of_round().filter(|juror| is_coherent(juror)) {
             let amount = juror.stake + reward;
             if amount > Money(0) {
-                parties.fill_purse(juror.party, amount);
+                parties.credit_balance(juror.party, amount);
                 paid += amount;
                 events.push(Event::PaidBack(juror.party, proposal, amount));
             }
         }
         cases.jurors.retain(|juror| !here(&juror));
         cases.fees.retain(|fees| (fees.0, fees.1) != (proposal, round));
-        stakes.lose(staked + fees - paid);
+        stakes.record_forfeit(staked + fees - paid);
     }
 }

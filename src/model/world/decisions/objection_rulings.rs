@@ -5,7 +5,7 @@
 use crate::event::Event;
 use crate::reuse::reusable;
 use crate::world::World;
-use crate::world::attention::readers::{Act, Marks};
+use crate::world::attention::readers::{Flags, StageAction};
 use crate::world::attention::reading::JudgementContext;
 use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
 use folkmoot_base::rules::optimistic::Ground;
@@ -17,9 +17,9 @@ use folkmoot_base::units::{BodyId, Money, PartyId, Tick, distance_squared, moved
 #[derive(Clone, Copy, Debug)]
 struct PendingObjection {
     slot: Slot,
-    party: PartyId,
-    judges: BodyId,
-    due: Tick,
+    objector: PartyId,
+    judging_body: BodyId,
+    due_at: Tick,
     /// The grounds that it gives.
     ground: Ground,
 }
@@ -30,8 +30,8 @@ const RULED_TODAY: Tick = Tick(u32::MAX - 1);
 /// An objection, and the judges who are asked about it today.
 #[derive(Clone, Copy, Debug)]
 pub struct Hearing {
-    objection: usize,
-    first: usize,
+    objection_idx: usize,
+    first_judge_idx: usize,
     n_judges: usize,
 }
 
@@ -48,8 +48,8 @@ reusable!(PendingObjections: objections, hearings, judges);
 impl PendingObjections {
     /// What is judged at a hearing, of which proposal, and by whom.
     pub fn hearing(&self, hearing: &Hearing) -> (Ground, Slot, &[PartyId]) {
-        let PendingObjection { ground, slot, .. } = self.objections[hearing.objection];
-        (ground, slot, &self.judges[hearing.first..][..hearing.n_judges])
+        let PendingObjection { ground, slot, .. } = self.objections[hearing.objection_idx];
+        (ground, slot, &self.judges[hearing.first_judge_idx..][..hearing.n_judges])
     }
 
     /// Objections that are on file.
@@ -59,7 +59,7 @@ impl PendingObjections {
 
     /// Puts the latest objections in an order that no act of the day has a say in: meetings hear them in it until their slots are used up.
     pub fn sort_from(&mut self, first: usize, states: &[ProposalState]) {
-        self.objections[first..].sort_unstable_by_key(|objection| (objection.party, states[objection.slot.idx()].proposal));
+        self.objections[first..].sort_unstable_by_key(|objection| (objection.objector, states[objection.slot.idx()].proposal));
     }
 
     /// Nobody will rule on objections in a stage that has ended.
@@ -75,33 +75,33 @@ impl World<'_> {
     }
 
     /// Judges have spoken: a tie lets the objection stand.
-    pub(in crate::world) fn rule(&mut self, hearing: u32, upheld: u32, struck: u32) {
-        let objection = self.objections.hearings[hearing as usize].objection;
-        let PendingObjection { slot, party, .. } = self.objections.objections[objection];
+    pub(in crate::world) fn rule_on_objection(&mut self, hearing: u32, upheld: u32, struck: u32) {
+        let objection = self.objections.hearings[hearing as usize].objection_idx;
+        let PendingObjection { slot, objector, .. } = self.objections.objections[objection];
         let state = &mut self.states[slot.idx()];
-        let weight = state.stage_state.weight[party.idx()];
+        let weight = state.stage_state.weight[objector.idx()];
         state.stage_state.pending.take(weight);
         state.stage_state.touched = true;
         let proposal = state.proposal;
         let stands = upheld >= struck;
-        self.release_bonds(slot, Some(party), stands);
+        self.release_bonds(slot, Some(objector), stands);
         if stands {
-            self.let_stand(slot, party);
+            self.uphold_objection(slot, objector);
         } else if self.stage(slot).mechanism.asks() == Asks::Consent {
             // Whoever is not heard has spoken all the same: nothing of it stands in the way.
             let state = &mut self.states[slot.idx()];
-            state.readers.act[party.idx()] = Act::Yes;
+            state.readers.act[objector.idx()] = StageAction::Yes;
             state.stage_state.count.yes.add(weight);
         } else {
-            self.states[slot.idx()].readers.act[party.idx()] = Act::None;
+            self.states[slot.idx()].readers.act[objector.idx()] = StageAction::None;
         }
-        self.objections.objections[objection].due = RULED_TODAY;
-        self.events.push(Event::Judged(party, proposal, stands, upheld + struck));
+        self.objections.objections[objection].due_at = RULED_TODAY;
+        self.events.push(Event::Judged(objector, proposal, stands, upheld + struck));
     }
 
     /// Forgets the hearings of the day.
     pub(in crate::world) fn close_hearings(&mut self) {
-        self.objections.objections.retain(|objection| objection.due != RULED_TODAY);
+        self.objections.objections.retain(|objection| objection.due_at != RULED_TODAY);
         self.objections.hearings.clear();
         self.objections.judges.clear();
     }
@@ -110,54 +110,54 @@ impl World<'_> {
     pub(in crate::world) fn file_objection(
         &mut self,
         stage: &Stage,
-        (party, slot): (PartyId, Slot),
+        (objector, slot): (PartyId, Slot),
         ground: Ground,
     ) -> Option<bool> {
         let listed = stage.mechanism.grounds().is_none_or(|grounds| grounds.contains(&ground));
         let listed = ground != Ground::PrivateInterest && listed;
         let row = self.stage_state(slot).row;
         let tests = stage.mechanism.tests();
-        if !listed || !tests.is_empty() && !self.objection_claims((party, slot), ground).passes(tests) {
+        if !listed || !tests.is_empty() && !self.objection_facts((objector, slot), ground).passes(tests) {
             return Some(false);
         }
-        let judges = match stage.judge {
+        let judging_body = match stage.judge {
             Judge::Nobody => {
-                self.let_stand(slot, party);
+                self.uphold_objection(slot, objector);
                 return Some(true);
             }
             Judge::OtherMembers => self.seats.row(row).body.expect("objections come from a body"),
             Judge::Body(body) => body,
         };
-        let at_meeting = stage.judging.is_none() && self.scenario.bodies[judges.idx()].meets.is_some();
-        let due = if at_meeting { Tick::NEVER } else { self.now + stage.judging.unwrap_or(self.scenario.judging) };
+        let at_meeting = stage.judging.is_none() && self.scenario.bodies[judging_body.idx()].meets.is_some();
+        let due_at = if at_meeting { Tick::NEVER } else { self.now + stage.judging.unwrap_or(self.scenario.judging) };
         let state = &mut self.states[slot.idx()];
-        state.readers.act[party.idx()] = Act::Judged;
-        state.stage_state.pending.add(state.stage_state.weight[party.idx()]);
-        self.objections.objections.push(PendingObjection { slot, party, judges, due, ground });
+        state.readers.act[objector.idx()] = StageAction::Judged;
+        state.stage_state.pending.add(state.stage_state.weight[objector.idx()]);
+        self.objections.objections.push(PendingObjection { slot, objector, judging_body, due_at, ground });
         None
     }
 
     /// What is so of an objection, as far as the model knows it: see [`folkmoot_base::rules::objection::Test`].
-    fn objection_claims(&self, (party, slot): (PartyId, Slot), ground: Ground) -> objection::Objection {
-        let World { proposals, position, ideals, .. } = self;
+    fn objection_facts(&self, (party, slot): (PartyId, Slot), ground: Ground) -> objection::Objection {
+        let World { proposals, position, ideal_points, .. } = self;
         let (course, purpose) = (position.course(), position.purpose());
         let at = self.states[slot.idx()].proposal.idx();
-        let ahead = moved(course, &self.step_now(at));
+        let ahead = moved(course, &self.remaining_step(at));
         let leads_away = distance_squared(&ahead, purpose) > distance_squared(course, purpose);
         objection::Objection {
             harms: proposals.worth[at] < 0.0,
             is_new: ground != Ground::OffPurpose || leads_away,
             is_not_safe: proposals.merit[at] < proposals.loss[at] || proposals.size[at] > 1.0,
-            limits_own_role: ideals.nearer(party, course, &ahead) < 0.0,
+            limits_own_role: ideal_points.squared_distance_gain(party, course, &ahead) < 0.0,
             breaks_constitution: proposals.diverted[at] > Money(0),
         }
     }
 
     /// An objection counts.
-    fn let_stand(&mut self, slot: Slot, party: PartyId) {
+    fn uphold_objection(&mut self, slot: Slot, party: PartyId) {
         let state = &mut self.states[slot.idx()];
         let readers = &mut state.readers;
-        readers.act[party.idx()] = Act::Stands;
+        readers.act[party.idx()] = StageAction::Stands;
         let weight = state.stage_state.weight[party.idx()];
         state.stage_state.objections.add(weight);
         let run = state.stage_state.run_of[self.parties.group[party.idx()].idx()];
@@ -165,10 +165,10 @@ impl World<'_> {
     }
 
     /// Calls the judges of objections whose time has come outside meetings.
-    pub(crate) fn call_judges(&mut self) {
+    pub(crate) fn start_due_hearings(&mut self) {
         for objection in 0..self.objections.objections.len() {
-            if self.objections.objections[objection].due <= self.now {
-                let judges = self.objections.objections[objection].judges;
+            if self.objections.objections[objection].due_at <= self.now {
+                let judges = self.objections.objections[objection].judging_body;
                 let first = self.objections.judges.len();
                 // On a panel that was drawn for it only those who were drawn judge.
                 let slot = self.objections.objections[objection].slot;
@@ -177,7 +177,7 @@ impl World<'_> {
                 for party in self.seats.members(judges).filter(|party| self.parties.active[party.idx()] && sits(*party)) {
                     self.objections.judges.push(party);
                 }
-                self.swear_in(objection, first);
+                self.open_hearing(objection, first);
             }
         }
     }
@@ -185,44 +185,44 @@ impl World<'_> {
     /// Puts objections that wait for this body before its meeting. Each takes a slot.
     pub(in crate::world) fn hear_objections(&mut self, body: BodyId, slots: &mut u32) {
         for objection in 0..self.objections.objections.len() {
-            let waits =
-                self.objections.objections[objection].due == Tick::NEVER && self.objections.objections[objection].judges == body;
+            let waits = self.objections.objections[objection].due_at == Tick::NEVER
+                && self.objections.objections[objection].judging_body == body;
             if waits && *slots > 0 {
                 *slots -= 1;
                 let first = self.objections.judges.len();
                 self.objections.judges.extend_from_slice(self.agendas.present());
-                self.swear_in(objection, first);
+                self.open_hearing(objection, first);
             }
         }
     }
 
     /// Keeps those who may judge: nobody who objected to the proposal, nor its proposer. They read what they judge.
-    fn swear_in(&mut self, objection: usize, first: usize) {
-        let World { objections, states, proposals, reading_queue, fresh, events, dice, parties, .. } = self;
+    fn open_hearing(&mut self, objection_idx: usize, first_judge_idx: usize) {
+        let World { objections, states, proposals, reading_queue, finished_reads, events, rng: dice, parties, .. } = self;
         let PendingObjections { objections, hearings, judges } = objections;
         let minds = JudgementContext { scenario: self.scenario, dice, parties, proposals };
-        let slot = objections[objection].slot;
+        let slot = objections[objection_idx].slot;
         let state = &mut states[slot.idx()];
         let id = state.proposal;
         let proposal = id.idx();
-        let mut kept = first;
-        for at in first..judges.len() {
+        let mut kept = first_judge_idx;
+        for at in first_judge_idx..judges.len() {
             let party = judges[at];
-            if state.readers.has(party, Marks::OBJECTED) || party == proposals.proposer[proposal] {
+            if state.readers.has(party, Flags::OBJECTED) || party == proposals.proposer[proposal] {
                 continue;
             }
             if minds.read(state, party) {
                 events.push(Event::Read(party, id));
                 state.readers.clear_away(reading_queue, party, slot);
-                reading_queue.charge(party, proposals.need[proposal]);
-                if state.readers.has(party, Marks::MAY_ACT) {
-                    fresh.push((party, slot));
+                reading_queue.charge_attention(party, proposals.need[proposal]);
+                if state.readers.has(party, Flags::MAY_ACT) {
+                    finished_reads.push((party, slot));
                 }
             }
             judges[kept] = party;
             kept += 1;
         }
         judges.truncate(kept);
-        hearings.push(Hearing { objection, first, n_judges: kept - first });
+        hearings.push(Hearing { objection_idx, first_judge_idx, n_judges: kept - first_judge_idx });
     }
 }

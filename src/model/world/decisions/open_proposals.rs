@@ -8,18 +8,18 @@ use folkmoot_base::units::ProposalId;
 /// The slots that are in use, and those that are not.
 #[derive(Default)]
 pub(in crate::world) struct OpenProposals {
-    open: Vec<Slot>,
-    free: Vec<Slot>,
+    open_slots: Vec<Slot>,
+    free_slots: Vec<Slot>,
     accepted: Vec<ProposalId>,
     /// What has been decided today.
-    decided: Vec<Slot>,
+    decided_today: Vec<Slot>,
     n_decided: usize,
 }
 
 impl OpenProposals {
     /// Proposals in their route, the oldest first.
     pub fn open(&self) -> &[Slot] {
-        &self.open
+        &self.open_slots
     }
 
     /// What is to be carried out tonight.
@@ -39,7 +39,7 @@ impl OpenProposals {
 
     /// A proposal is decided.
     pub fn strike(&mut self, slot: Slot) {
-        self.decided.push(slot);
+        self.decided_today.push(slot);
         self.n_decided += 1;
     }
 }
@@ -48,19 +48,19 @@ impl World<'_> {
     /// Nothing is open, and slots are given out as they would be in a new world.
     pub(in crate::world) fn restart_open_proposals(&mut self) {
         let World { open_proposals, states, seats, .. } = self;
-        open_proposals.open.iter().for_each(|slot| states[slot.idx()].stage_state.weight = seats.weights(None));
-        *open_proposals = emptied!(open_proposals as OpenProposals: open, free, accepted, decided);
-        open_proposals.free.extend((0..states.len()).rev().map(slot_at));
+        open_proposals.open_slots.iter().for_each(|slot| states[slot.idx()].stage_state.weight = seats.weights(None));
+        *open_proposals = emptied!(open_proposals as OpenProposals: open_slots, free_slots, accepted, decided_today);
+        open_proposals.free_slots.extend((0..states.len()).rev().map(slot_from_index));
     }
 
     /// Puts a new proposal on the docket.
-    pub(in crate::world) fn take_slot(&mut self, proposal: ProposalId) -> Slot {
-        let slot = self.open_proposals.free.pop().unwrap_or_else(|| slot_at(self.states.len()));
+    pub(in crate::world) fn allocate_slot(&mut self, proposal: ProposalId) -> Slot {
+        let slot = self.open_proposals.free_slots.pop().unwrap_or_else(|| slot_from_index(self.states.len()));
         match self.states.get_mut(slot.idx()) {
             Some(state) => state.restart(proposal),
             None => self.states.push(ProposalState::new(proposal, self.scenario)),
         }
-        self.open_proposals.open.push(slot);
+        self.open_proposals.open_slots.push(slot);
         slot
     }
 
@@ -68,15 +68,15 @@ impl World<'_> {
     pub(in crate::world) fn release_decided_slots(&mut self) {
         let World { open_proposals, states, proposals, seats, .. } = self;
         open_proposals.accepted.clear();
-        if open_proposals.decided.is_empty() {
+        if open_proposals.decided_today.is_empty() {
             return;
         }
-        open_proposals.open.retain(|slot| proposals.outcome[states[slot.idx()].proposal.idx()].is_none());
-        open_proposals.decided.iter().for_each(|slot| states[slot.idx()].stage_state.weight = seats.weights(None));
-        open_proposals.free.append(&mut open_proposals.decided);
+        open_proposals.open_slots.retain(|slot| proposals.outcome[states[slot.idx()].proposal.idx()].is_none());
+        open_proposals.decided_today.iter().for_each(|slot| states[slot.idx()].stage_state.weight = seats.weights(None));
+        open_proposals.free_slots.append(&mut open_proposals.decided_today);
     }
 }
 
-fn slot_at(idx: usize) -> Slot {
+fn slot_from_index(idx: usize) -> Slot {
     Slot(u32::try_from(idx).expect("open proposals are counted in u32"))
 }

@@ -1,9 +1,9 @@
 //! Who took part in a stage that has ended, and how many usually do.
 
 use crate::event::Event;
-use crate::reuse::Reuse;
+use crate::reuse::ReusableBuffer;
 use crate::world::World;
-use crate::world::attention::readers::{Act, Marks, Readers};
+use crate::world::attention::readers::{Flags, Readers, StageAction};
 use crate::world::decisions::slot::Slot;
 use crate::world::decisions::stage_state::StageState;
 use folkmoot_base::rules::route::Stage;
@@ -35,48 +35,48 @@ pub struct Closing {
 #[derive(Default)]
 pub(in crate::world) struct Participation {
     /// By stage of a kind.
-    usual: Vec<Ratio>,
-    closings: Vec<Closing>,
+    usual_turnout: Vec<Ratio>,
+    closed_stages: Vec<Closing>,
 }
 
 impl Participation {
     /// Half are expected everywhere.
     pub fn restart(&mut self, n_rows: usize) {
-        *self = Participation { usual: self.usual.emptied(), closings: self.closings.emptied() };
-        self.usual.resize(n_rows, Ratio::HALF);
+        *self = Participation { usual_turnout: self.usual_turnout.emptied(), closed_stages: self.closed_stages.emptied() };
+        self.usual_turnout.resize(n_rows, Ratio::HALF);
     }
 
     /// Forgets what ended yesterday.
     pub fn begin_tick(&mut self) {
-        self.closings.clear();
+        self.closed_stages.clear();
     }
 
     /// The turnout that is usual in a stage of a kind.
     pub fn usual(&self, row: usize) -> Ratio {
-        self.usual[row]
+        self.usual_turnout[row]
     }
 }
 
 impl World<'_> {
     /// What the stages came to that ended in the current tick, in the order of their events.
     pub fn closings(&self) -> &[Closing] {
-        &self.participation.closings
+        &self.participation.closed_stages
     }
 
     /// How many of those entitled took part: voted or objected, or read where silence is an answer. Nobody where nobody is asked.
-    pub(in crate::world) fn note_turnout(&mut self, stage: &Stage, slot: Slot) -> u32 {
+    pub(in crate::world) fn record_turnout(&mut self, stage: &Stage, slot: Slot) -> u32 {
         let state = &self.states[slot.idx()];
         let Some(body) = self.seats.row(state.stage_state.row).body.filter(|_| stage.mechanism.asks() != Asks::Nothing) else {
             return 0;
         };
         let reading = match stage.mechanism.asks() {
-            Asks::Objection => Marks::OBJECTED | Marks::READ,
-            Asks::Ballot | Asks::Consent | Asks::Choice(_) | Asks::Nothing => Marks::OBJECTED,
+            Asks::Objection => Flags::OBJECTED | Flags::READ,
+            Asks::Ballot | Asks::Consent | Asks::Choice(_) | Asks::Nothing => Flags::OBJECTED,
         };
         let Readers { marks, act, .. } = &state.readers;
         // Without a branch and without a check for overflow, so that many are counted at once.
-        let took_part = |(act, marks): (&Act, &Marks)| {
-            u32::from(marks.any(Marks::SEATED)) & (u32::from(*act != Act::None) | u32::from(marks.any(reading)))
+        let took_part = |(act, marks): (&StageAction, &Flags)| {
+            u32::from(marks.any(Flags::SEATED)) & (u32::from(*act != StageAction::None) | u32::from(marks.any(reading)))
         };
         let runs = self.seats.runs(body).iter().map(|run| run.parties());
         let part: u32 =
@@ -87,19 +87,28 @@ impl World<'_> {
     }
 
     /// Notes what a stage came to. Ballots have a usual turnout, which quorums may follow: it takes in those that have ended.
-    pub(in crate::world) fn note_closing(&mut self, stage: &Stage, slot: Slot) {
+    pub(in crate::world) fn record_stage_result(&mut self, stage: &Stage, slot: Slot) {
         let proposal = self.states[slot.idx()].proposal;
         let StageState { stage: id, row: seats, count, objections, electorate, .. } = *self.stage_state(slot);
-        let locked = self.locks.is_locked(seats);
-        let row = self.row_of_kind(proposal, id);
+        let locked = self.deadlocks.is_locked(seats);
+        let row = self.kind_stage_row(proposal, id);
         let verdict = || stage.mechanism.verdict(&self.facts(&self.states[slot.idx()], &self.stage_state(slot).groups));
         let is_late = stage.lapses_after.is_some_and(|patience| self.now.since(self.stage_state(slot).opened) >= patience);
         let expired = is_late && verdict() == Verdict::Open;
-        let Participation { usual, closings } = &mut self.participation;
-        closings.push(Closing { proposal, stage: id, count, objections, electorate, usual_turnout: usual[row], expired, locked });
+        let Participation { usual_turnout, closed_stages } = &mut self.participation;
+        closed_stages.push(Closing {
+            proposal,
+            stage: id,
+            count,
+            objections,
+            electorate,
+            usual_turnout: usual_turnout[row],
+            expired,
+            locked,
+        });
         if stage.mechanism.asks() == Asks::Ballot {
             let cast = Ratio::new(count.cast().weight.0, electorate.weight.0);
-            usual[row] = turnout::next_usual(usual[row], cast.unwrap_or(Ratio { num: 0, den: 1 }));
+            usual_turnout[row] = turnout::next_usual(usual_turnout[row], cast.unwrap_or(Ratio { num: 0, den: 1 }));
         }
     }
 }

@@ -6,8 +6,8 @@
 
 use crate::event::Event;
 use crate::world::World;
-use crate::world::attention::readers::{Act, Marks, Readers};
-use crate::world::decisions::stage_state::NO_RUN;
+use crate::world::attention::readers::{Flags, Readers, StageAction};
+use crate::world::decisions::stage_state::NO_SEAT_RUN;
 use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
 use folkmoot_base::rules::route::{self, Ending, Judge, Stage, Step};
 use folkmoot_base::rules::{Asks, Count, Facts, GroupFacts, Side};
@@ -17,63 +17,63 @@ use std::ops::Range;
 /// What is left of a stage's facts without some of those who acted.
 #[derive(Clone, Debug, Default)]
 struct Counterfactual {
-    count: Count,
+    vote_count: Count,
     objections: Side,
-    pending: Side,
+    pending_objections: Side,
     groups: Vec<GroupFacts>,
     /// Whether ballots are in the groups too.
-    by_group: bool,
+    has_group_ballots: bool,
 }
 
 impl Counterfactual {
-    fn start(&mut self, state: &ProposalState) {
-        self.by_group = state.stage_state.by_group;
-        self.count = state.stage_state.count;
+    fn reset_to_actual(&mut self, state: &ProposalState) {
+        self.has_group_ballots = state.stage_state.by_group;
+        self.vote_count = state.stage_state.count;
         self.objections = state.stage_state.objections;
-        self.pending = state.stage_state.pending;
+        self.pending_objections = state.stage_state.pending;
         self.groups.clear();
         self.groups.extend_from_slice(&state.stage_state.groups);
     }
 
     /// Without what a reader in this run of seats did.
-    fn drop(&mut self, state: &ProposalState, p: usize, run: u32) {
-        self.take(state.readers.act[p], state.stage_state.carries(p), run);
+    fn remove_member_act(&mut self, state: &ProposalState, p: usize, run: u32) {
+        self.subtract_act(state.readers.act[p], state.stage_state.carries(p), run);
     }
 
     /// Without that much of an act.
-    fn take(&mut self, act: Act, part: Side, run: u32) {
-        self.each_side(act, run, |side| {
+    fn subtract_act(&mut self, act: StageAction, part: Side, run: u32) {
+        self.update_tallies(act, run, |side| {
             side.seats -= part.seats;
             side.weight -= part.weight;
         });
     }
 
     /// As if a reader in this run had done this instead, with all that it speaks for.
-    fn add(&mut self, state: &ProposalState, p: usize, run: u32, act: Act) {
-        self.each_side(act, run, |side| *side = *side + state.stage_state.carries(p));
+    fn add_member_act(&mut self, state: &ProposalState, p: usize, run: u32, act: StageAction) {
+        self.update_tallies(act, run, |side| *side = *side + state.stage_state.carries(p));
     }
 
     /// The sums that an act goes into.
-    fn each_side(&mut self, act: Act, run: u32, change: impl Fn(&mut Side)) {
-        if self.by_group {
+    fn update_tallies(&mut self, act: StageAction, run: u32, change: impl Fn(&mut Side)) {
+        if self.has_group_ballots {
             let group = &mut self.groups[run as usize];
             match act {
-                Act::Yes => change(&mut group.approvals),
-                Act::No | Act::Veto | Act::Abstain => change(&mut group.refusals),
-                Act::None | Act::Judged | Act::Stands => {}
+                StageAction::Yes => change(&mut group.approvals),
+                StageAction::No | StageAction::Veto | StageAction::Abstain => change(&mut group.refusals),
+                StageAction::None | StageAction::Judged | StageAction::Stands => {}
             }
         }
         match act {
-            Act::None => {}
-            Act::Yes => change(&mut self.count.yes),
-            Act::No => change(&mut self.count.no),
-            Act::Abstain => change(&mut self.count.abstain),
-            Act::Veto => {
-                change(&mut self.count.no);
+            StageAction::None => {}
+            StageAction::Yes => change(&mut self.vote_count.yes),
+            StageAction::No => change(&mut self.vote_count.no),
+            StageAction::Abstain => change(&mut self.vote_count.abstain),
+            StageAction::Veto => {
+                change(&mut self.vote_count.no);
                 change(&mut self.objections);
             }
-            Act::Judged => change(&mut self.pending),
-            Act::Stands => {
+            StageAction::Judged => change(&mut self.pending_objections),
+            StageAction::Stands => {
                 change(&mut self.objections);
                 change(&mut self.groups[run as usize].objections);
             }
@@ -83,35 +83,38 @@ impl Counterfactual {
 
 /// What the seats of one run did, by act: in one walk over them, so that single seats are looked at only where one may count.
 #[derive(Clone, Copy, Debug)]
-struct RunActions {
+struct SeatRunActions {
     /// Those who did it.
-    sums: [Side; Act::ALL.len()],
+    totals_by_act: [Side; StageAction::ALL.len()],
     /// The heaviest of them.
-    heaviest: [Option<(Weight, usize)>; Act::ALL.len()],
+    heaviest_by_act: [Option<(Weight, usize)>; StageAction::ALL.len()],
 }
 
-impl RunActions {
+impl SeatRunActions {
     /// Of the readers in a range who are entitled, or were when they acted.
-    fn of(state: &ProposalState, range: Range<usize>) -> RunActions {
+    fn from_state(state: &ProposalState, range: Range<usize>) -> SeatRunActions {
         let (first, weights) = (range.start, state.stage_state.weight.of(range.clone()));
         match state.stage_state.mandates.is_empty() {
-            true => RunActions::count(&state.readers, range, |p| Side { seats: 1, weight: weights[p - first] }),
-            false => RunActions::count(&state.readers, range, |p| state.stage_state.carries(p)),
+            true => SeatRunActions::from_readers(&state.readers, range, |p| Side { seats: 1, weight: weights[p - first] }),
+            false => SeatRunActions::from_readers(&state.readers, range, |p| state.stage_state.carries(p)),
         }
     }
 
     #[inline]
-    fn count(readers: &Readers, range: Range<usize>, carries: impl Fn(usize) -> Side) -> RunActions {
-        let mut conduct = RunActions { sums: [Side::default(); Act::ALL.len()], heaviest: [None; Act::ALL.len()] };
+    fn from_readers(readers: &Readers, range: Range<usize>, carries: impl Fn(usize) -> Side) -> SeatRunActions {
+        let mut conduct = SeatRunActions {
+            totals_by_act: [Side::default(); StageAction::ALL.len()],
+            heaviest_by_act: [None; StageAction::ALL.len()],
+        };
         // What is heavier than the heaviest so far: the first of equals is kept.
-        let mut bars = [Weight(0); Act::ALL.len()];
+        let mut bars = [Weight(0); StageAction::ALL.len()];
         let seats = readers.act[range.clone()].iter().zip(&readers.marks[range.clone()]);
         for (p, (act, marks)) in range.zip(seats) {
             let (at, carried) = (*act as usize, carries(p));
-            conduct.sums[at] = conduct.sums[at] + carried;
-            if carried.weight >= bars[at] && marks.any(Marks::SEATED) {
+            conduct.totals_by_act[at] = conduct.totals_by_act[at] + carried;
+            if carried.weight >= bars[at] && marks.any(Flags::SEATED) {
                 bars[at] = carried.weight + Weight(1);
-                conduct.heaviest[at] = Some((carried.weight, p));
+                conduct.heaviest_by_act[at] = Some((carried.weight, p));
             }
         }
         conduct
@@ -119,48 +122,52 @@ impl RunActions {
 
     /// Whether anybody did anything.
     fn has_any_action(&self) -> bool {
-        self.sums.iter().skip(1).any(|side| side.seats > 0)
+        self.totals_by_act.iter().skip(1).any(|side| side.seats > 0)
     }
 }
 
 /// What a member can do in a stage, as far as the rule counts it. Whether an objection that others judge would stand is not for
 /// its author to say, so it turns nothing.
-fn possible_acts(stage: &Stage) -> &'static [Act] {
+fn possible_acts(stage: &Stage) -> &'static [StageAction] {
     match (stage.mechanism.asks(), stage.judge) {
         (Asks::Nothing | Asks::Choice(_), _) => &[],
-        (Asks::Ballot, _) if stage.mechanism.takes_vetoes() => &[Act::None, Act::Yes, Act::No, Act::Abstain, Act::Veto],
-        (Asks::Ballot, _) => &[Act::None, Act::Yes, Act::No, Act::Abstain],
-        (Asks::Consent, Judge::Nobody) => &[Act::None, Act::Yes, Act::Stands],
-        (Asks::Consent, _) => &[Act::None, Act::Yes],
-        (Asks::Objection, Judge::Nobody) => &[Act::None, Act::Stands],
-        (Asks::Objection, _) => &[Act::None],
+        (Asks::Ballot, _) if stage.mechanism.takes_vetoes() => {
+            &[StageAction::None, StageAction::Yes, StageAction::No, StageAction::Abstain, StageAction::Veto]
+        }
+        (Asks::Ballot, _) => &[StageAction::None, StageAction::Yes, StageAction::No, StageAction::Abstain],
+        (Asks::Consent, Judge::Nobody) => &[StageAction::None, StageAction::Yes, StageAction::Stands],
+        (Asks::Consent, _) => &[StageAction::None, StageAction::Yes],
+        (Asks::Objection, Judge::Nobody) => &[StageAction::None, StageAction::Stands],
+        (Asks::Objection, _) => &[StageAction::None],
     }
 }
 
 /// What has been tried within a run of seats, by act: whoever weighs no more than somebody who turned nothing turns nothing, whoever
 /// weighs no less than somebody who turned the stage turns it. No rule gives less weight more to say.
 #[derive(Clone, Copy)]
-struct TrialCache {
+struct PivotalityCache {
     /// Up to these weights, exclusive, nothing turns.
-    nothing_below: [Weight; Act::ALL.len()],
+    not_pivotal_below: [Weight; StageAction::ALL.len()],
     /// From these weights on something does.
-    something_from: [Weight; Act::ALL.len()],
+    pivotal_from: [Weight; StageAction::ALL.len()],
 }
 
-impl TrialCache {
-    const UNTRIED: TrialCache =
-        TrialCache { nothing_below: [Weight(0); Act::ALL.len()], something_from: [Weight(u64::MAX); Act::ALL.len()] };
+impl PivotalityCache {
+    const EMPTY: PivotalityCache = PivotalityCache {
+        not_pivotal_below: [Weight(0); StageAction::ALL.len()],
+        pivotal_from: [Weight(u64::MAX); StageAction::ALL.len()],
+    };
 
     /// Whether anybody may turn the stage, as far as the heaviest of each act tell.
-    fn may_any_turn(
+    fn may_any_be_pivotal(
         &mut self,
         state: &ProposalState,
-        conduct: &RunActions,
-        acts: &[Act],
+        conduct: &SeatRunActions,
+        acts: &[StageAction],
         mut trial: impl FnMut(usize) -> bool,
     ) -> bool {
-        let mut turns = |act: &Act| {
-            let heaviest = conduct.heaviest[*act as usize];
+        let mut turns = |act: &StageAction| {
+            let heaviest = conduct.heaviest_by_act[*act as usize];
             heaviest.is_some_and(|(weight, p)| self.is_decisive(*act, weight, || trial(p)))
         };
         !state.stage_state.mandates.is_empty() || acts.iter().any(&mut turns)
@@ -168,24 +175,24 @@ impl TrialCache {
 
     /// Whether somebody turns nothing, as follows from earlier trials.
     #[inline]
-    fn is_hopeless(&self, act: Act, weight: Weight) -> bool {
-        weight < self.nothing_below[act as usize]
+    fn is_ruled_out(&self, act: StageAction, weight: Weight) -> bool {
+        weight < self.not_pivotal_below[act as usize]
     }
 
     /// Whether somebody turns the stage, by trial if that does not follow from earlier ones.
     #[inline]
-    fn is_decisive(&mut self, act: Act, weight: Weight, trial: impl FnOnce() -> bool) -> bool {
-        if self.is_hopeless(act, weight) {
+    fn is_decisive(&mut self, act: StageAction, weight: Weight, trial: impl FnOnce() -> bool) -> bool {
+        if self.is_ruled_out(act, weight) {
             return false;
         }
-        if weight >= self.something_from[act as usize] {
+        if weight >= self.pivotal_from[act as usize] {
             return true;
         }
         let turns = trial();
         if turns {
-            self.something_from[act as usize] = weight;
+            self.pivotal_from[act as usize] = weight;
         } else {
-            self.nothing_below[act as usize] = weight + Weight(1);
+            self.not_pivotal_below[act as usize] = weight + Weight(1);
         }
         turns
     }
@@ -197,9 +204,9 @@ struct FixedFacts<'s> {
     stage: &'s Stage,
     ending: Ending,
     /// Where each ending leads: one way out for whatever is refused.
-    fates: [Step; 3],
+    next_steps: [Step; 3],
     /// How long the stage can last.
-    longest: Ticks,
+    max_duration: Ticks,
     /// As they are, but for the groups.
     facts: Facts<'s>,
 }
@@ -208,42 +215,42 @@ impl FixedFacts<'_> {
     /// Whether the proposal would have gone elsewhere, or nowhere.
     fn changes_next_step(&self, without: &Counterfactual) -> bool {
         let mut facts = Facts {
-            count: without.count,
+            count: without.vote_count,
             // With delegation no ballot counts as final here, so the stage is taken to its last day.
             own_ballots: self.facts.own_ballots.map(|_| Default::default()),
             objections: without.objections,
-            pending: without.pending,
+            pending: without.pending_objections,
             groups: &without.groups,
-            memory: self.stage.mechanism.memory_without(self.facts.memory, &self.facts.count, &without.count),
+            memory: self.stage.mechanism.memory_without(self.facts.memory, &self.facts.count, &without.vote_count),
             ..self.facts
         };
         let ending = self.stage.ending(&facts).or_else(|| {
-            facts.elapsed = self.longest;
+            facts.elapsed = self.max_duration;
             self.stage.ending(&facts)
         });
-        ending.is_none_or(|ending| self.fates[ending as usize] != self.fates[self.ending as usize])
+        ending.is_none_or(|ending| self.next_steps[ending as usize] != self.next_steps[self.ending as usize])
     }
 }
 
 /// Kept for its buffers: whoever needs one fills it first.
 #[derive(Default)]
-pub(in crate::world) struct Scratch {
-    without: Counterfactual,
-    conducts: Vec<RunActions>,
+pub(in crate::world) struct PivotalityBuffers {
+    counterfactual: Counterfactual,
+    seat_run_actions: Vec<SeatRunActions>,
     /// Whether nobody wants to know.
-    is_off: bool,
+    disabled: bool,
 }
 
 impl World<'_> {
     /// Nobody is told decisive any more, in this run and in those that follow.
-    pub(crate) fn skip_pivots(&mut self) {
-        self.pivotal.is_off = true;
+    pub(crate) fn disable_pivotality(&mut self) {
+        self.pivot_buffers.disabled = true;
     }
 
     /// Tells who was decisive in a stage that ends like this, then who could have been.
-    pub(in crate::world) fn note_who_counted(&mut self, stage: &Stage, slot: Slot, ending: Ending) {
+    pub(in crate::world) fn record_pivotality(&mut self, stage: &Stage, slot: Slot, ending: Ending) {
         let state = &self.states[slot.idx()];
-        let Some(body) = self.seats.row(state.stage_state.row).body.filter(|_| !self.pivotal.is_off) else { return };
+        let Some(body) = self.seats.row(state.stage_state.row).body.filter(|_| !self.pivot_buffers.disabled) else { return };
         let at = state.proposal.idx();
         let route = &self.scenario.kinds[self.kind_of(state.proposal).idx()].route;
         let fate = |ending| {
@@ -256,40 +263,49 @@ impl World<'_> {
         let frame = FixedFacts {
             stage,
             ending,
-            fates: Ending::ALL.map(fate),
-            longest: state.stage_state.latest.since(state.stage_state.opened),
+            next_steps: Ending::ALL.map(fate),
+            max_duration: state.stage_state.latest.since(state.stage_state.opened),
             facts: self.facts(state, &[]),
         };
-        self.pivotal.conducts.clear();
+        self.pivot_buffers.seat_run_actions.clear();
         let row = self.seats.row(state.stage_state.row);
-        self.pivotal.conducts.extend(self.seats.runs(body).iter().map(|run| RunActions::of(state, run.up_to(row.seats))));
-        self.note_decisive(&frame, slot);
-        self.note_who_could_turn(&frame, slot, body);
+        self.pivot_buffers
+            .seat_run_actions
+            .extend(self.seats.runs(body).iter().map(|run| SeatRunActions::from_state(state, run.up_to(row.seats))));
+        self.record_decisive(&frame, slot);
+        self.record_potential_pivots(&frame, slot, body);
     }
 
     /// Notes every party that some other act of its own would have turned the stage by.
-    fn note_who_could_turn(&mut self, frame: &FixedFacts, slot: Slot, body: BodyId) {
-        let World { states, seats, parties, events, pivotal: Scratch { without, conducts, .. }, .. } = self;
+    fn record_potential_pivots(&mut self, frame: &FixedFacts, slot: Slot, body: BodyId) {
+        let World {
+            states,
+            seats,
+            parties,
+            events,
+            pivot_buffers: PivotalityBuffers { counterfactual, seat_run_actions, .. },
+            ..
+        } = self;
         let state = &states[slot.idx()];
         let (row, readers) = (seats.row(state.stage_state.row), &state.readers);
         let acts = possible_acts(frame.stage);
-        for ((idx, run), conduct) in (0..).zip(seats.runs(body)).zip(conducts) {
+        for ((idx, run), conduct) in (0..).zip(seats.runs(body)).zip(seat_run_actions) {
             let mut turns_by_another_act = |p: usize| {
                 acts.iter().filter(|act| **act != readers.act[p]).any(|act| {
-                    without.start(state);
-                    without.drop(state, p, idx);
-                    without.add(state, p, idx, *act);
-                    frame.changes_next_step(without)
+                    counterfactual.reset_to_actual(state);
+                    counterfactual.remove_member_act(state, p, idx);
+                    counterfactual.add_member_act(state, p, idx, *act);
+                    frame.changes_next_step(counterfactual)
                 })
             };
-            let mut trials = TrialCache::UNTRIED;
-            if !trials.may_any_turn(state, conduct, &Act::ALL, &mut turns_by_another_act) {
+            let mut trials = PivotalityCache::EMPTY;
+            if !trials.may_any_be_pivotal(state, conduct, &StageAction::ALL, &mut turns_by_another_act) {
                 continue;
             }
             for p in run.up_to(row.seats) {
                 let (act, weight) = (readers.act[p], state.stage_state.carries(p).weight);
-                let may = || parties.active[p] && readers.marks[p].any(Marks::SEATED) && !state.stage_state.is_spoken_for(p);
-                if !trials.is_hopeless(act, weight) && may() && trials.is_decisive(act, weight, || turns_by_another_act(p)) {
+                let may = || parties.active[p] && readers.marks[p].any(Flags::SEATED) && !state.stage_state.is_spoken_for(p);
+                if !trials.is_ruled_out(act, weight) && may() && trials.is_decisive(act, weight, || turns_by_another_act(p)) {
                     events.push(Event::CouldTurn(PartyId::at(p), state.proposal));
                 }
             }
@@ -298,26 +314,33 @@ impl World<'_> {
 
     /// Tells for whom the stage would have led elsewhere if they had not acted: each member, each group, the adversary's
     /// insiders.
-    fn note_decisive(&mut self, frame: &FixedFacts, slot: Slot) {
-        let World { states, parties, events, proposals, pivotal: Scratch { without, conducts, .. }, .. } = self;
+    fn record_decisive(&mut self, frame: &FixedFacts, slot: Slot) {
+        let World {
+            states,
+            parties,
+            events,
+            proposals,
+            pivot_buffers: PivotalityBuffers { counterfactual: without, seat_run_actions, .. },
+            ..
+        } = self;
         let state = &states[slot.idx()];
         let (proposal, readers) = (state.proposal, &state.readers);
-        for (group, run) in (0..).map(GroupId).zip(&state.stage_state.run_of).filter(|(_, run)| **run != NO_RUN) {
-            let conduct = &conducts[*run as usize];
+        for (group, run) in (0..).map(GroupId).zip(&state.stage_state.run_of).filter(|(_, run)| **run != NO_SEAT_RUN) {
+            let conduct = &seat_run_actions[*run as usize];
             if !conduct.has_any_action() {
                 continue;
             }
-            without.start(state);
-            Act::ALL.iter().for_each(|act| without.take(*act, conduct.sums[*act as usize], *run));
+            without.reset_to_actual(state);
+            StageAction::ALL.iter().for_each(|act| without.subtract_act(*act, conduct.totals_by_act[*act as usize], *run));
             let mut together = frame.changes_next_step(without).then_some(Event::GroupDecisive(group, proposal));
             let mut turns = |p: usize| {
-                without.start(state);
-                without.drop(state, p, *run);
+                without.reset_to_actual(state);
+                without.remove_member_act(state, p, *run);
                 frame.changes_next_step(without)
             };
-            let mut trials = TrialCache::UNTRIED;
-            if trials.may_any_turn(state, conduct, &Act::ALL[1..], &mut turns) {
-                for p in self.scenario.groups[group.idx()].parties().filter(|p| readers.act[*p] != Act::None) {
+            let mut trials = PivotalityCache::EMPTY;
+            if trials.may_any_be_pivotal(state, conduct, &StageAction::ALL[1..], &mut turns) {
+                for p in self.scenario.groups[group.idx()].parties().filter(|p| readers.act[*p] != StageAction::None) {
                     if trials.is_decisive(readers.act[p], state.stage_state.carries(p).weight, || turns(p)) {
                         events.push(Event::Decisive(PartyId::at(p), proposal));
                     }
@@ -326,11 +349,11 @@ impl World<'_> {
             }
             events.extend(together);
         }
-        let was_bought = |p: &usize| parties.bought[*p] && readers.act[*p] != Act::None;
+        let was_bought = |p: &usize| parties.bought[*p] && readers.act[*p] != StageAction::None;
         if self.scenario.organisation.adversary.is_some() && (0..readers.act.len()).any(|p| was_bought(&p)) {
-            without.start(state);
+            without.reset_to_actual(state);
             for p in (0..readers.act.len()).filter(was_bought) {
-                without.drop(state, p, state.stage_state.run_of[parties.group[p].idx()]);
+                without.remove_member_act(state, p, state.stage_state.run_of[parties.group[p].idx()]);
             }
             if frame.changes_next_step(without) {
                 proposals.adversary_decisive[proposal.idx()] = true;
@@ -344,7 +367,7 @@ impl World<'_> {
 mod tests {
     use super::*;
     use crate::scenario::Scenario;
-    use crate::world::decisions::stage_state::Mandate;
+    use crate::world::decisions::stage_state::DelegatedWeight;
     use folkmoot_base::units::ProposalId;
 
     #[test]
@@ -352,14 +375,14 @@ mod tests {
         let scenario = Scenario::load("../../scenarios/partnership.toml").expect("a shipped scenario");
         let mut state = ProposalState::new(ProposalId(0), &scenario);
         let ten = Side { seats: 10, weight: Weight(10) };
-        state.stage_state.mandates = vec![Mandate { side: ten, spoken_for: false }; 2];
-        state.readers.act[0] = Act::Yes;
+        state.stage_state.mandates = vec![DelegatedWeight { side: ten, spoken_for: false }; 2];
+        state.readers.act[0] = StageAction::Yes;
         state.stage_state.count.yes = Side { seats: 19, weight: Weight(19) };
         state.stage_state.count.no = Side { seats: 7, weight: Weight(7) };
         let mut without = Counterfactual::default();
-        without.start(&state);
-        without.drop(&state, 0, 0);
-        without.add(&state, 0, 0, Act::No);
-        assert_eq!([without.count.yes.weight, without.count.no.weight], [Weight(9), Weight(17)]);
+        without.reset_to_actual(&state);
+        without.remove_member_act(&state, 0, 0);
+        without.add_member_act(&state, 0, 0, StageAction::No);
+        assert_eq!([without.vote_count.yes.weight, without.vote_count.no.weight], [Weight(9), Weight(17)]);
     }
 }

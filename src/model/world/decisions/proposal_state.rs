@@ -1,7 +1,7 @@
 //! The state of an open proposal: what persists across stages, its readers, and its current stage.
 
 use crate::scenario::Scenario;
-use crate::world::attention::readers::{Marks, Readers};
+use crate::world::attention::readers::{Flags, Readers};
 use crate::world::decisions::stage_state::StageState;
 use folkmoot_base::units::{BodyId, PartyId, ProposalId};
 use std::sync::Arc;
@@ -26,26 +26,26 @@ pub(in crate::world) struct ProposalState {
 impl ProposalState {
     /// A proposal before its first stage.
     pub fn new(proposal: ProposalId, scenario: &Scenario) -> ProposalState {
-        ProposalState::of(proposal, StageState::new(scenario.groups.len()), Readers::new(scenario))
+        ProposalState::from_parts(proposal, StageState::new(scenario.groups.len()), Readers::new(scenario))
     }
 
     /// Another proposal takes the place of one that is decided.
     pub fn restart(&mut self, proposal: ProposalId) {
         let weight = Arc::clone(&self.stage_state.weight);
-        *self = ProposalState::of(proposal, self.stage_state.emptied(weight), self.readers.restarted());
+        *self = ProposalState::from_parts(proposal, self.stage_state.emptied(weight), self.readers.restarted());
     }
 
-    fn of(proposal: ProposalId, stage_state: StageState, readers: Readers) -> ProposalState {
+    fn from_parts(proposal: ProposalId, stage_state: StageState, readers: Readers) -> ProposalState {
         ProposalState { proposal, stage_state, round: 0, doubted: false, salience: 1.0, audience: None, readers }
     }
 
     /// A seat that has not spoken yet is no longer waited for; `false` if it had no say any more.
     pub fn give_up(&mut self, p: usize, run: u32) -> bool {
         let ProposalState { readers, stage_state: StageState { electorate, groups, weight, .. }, .. } = self;
-        if !readers.marks[p].take(Marks::MAY_ACT) {
+        if !readers.marks[p].take(Flags::MAY_ACT) {
             return false;
         }
-        readers.marks[p].clear(Marks::SEATED);
+        readers.marks[p].clear(Flags::SEATED);
         // Whoever only reads has no seat that was counted.
         let Some(group) = groups.get_mut(run as usize) else { return false };
         [electorate, &mut group.electorate].into_iter().for_each(|side| side.take(weight[p]));
@@ -54,6 +54,6 @@ impl ProposalState {
 
     /// Whether a party is entitled in the stage that was last open to its body.
     pub fn seats(&self, party: PartyId) -> bool {
-        self.readers.has(party, Marks::SEATED)
+        self.readers.has(party, Flags::SEATED)
     }
 }

@@ -4,7 +4,7 @@
 
 use crate::event::{Event, Outcome};
 use crate::world::World;
-use crate::world::attention::readers::Act;
+use crate::world::attention::readers::StageAction;
 use crate::world::decisions::stage_state::{StageState, end_of};
 use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
 use folkmoot_base::rules::route::{self, Ending, Stage, Step};
@@ -12,21 +12,21 @@ use folkmoot_base::rules::{Asks, Facts, GroupFacts, Mechanism, Memory, Setting};
 use folkmoot_base::units::{ProposalId, SourceId, StageId, Tick, Ticks};
 
 /// What a revision leaves of a proposal's course step on each axis.
-const CONCESSION: f64 = 0.5;
+const REVISION_STEP_FACTOR: f64 = 0.5;
 
 impl<'s> World<'s> {
     /// The morning: stages whose clock has run out are judged, stages that are due open, until nothing is left to do.
     pub(crate) fn advance_stage_clocks(&mut self) {
         loop {
-            let opened = self.open_due();
-            self.close_rounds();
+            let opened = self.open_due_stages();
+            self.close_funding_rounds();
             let mut ended = false;
             for at in 0..self.open_proposals.open().len() {
                 let slot = self.open_proposals.open()[at];
                 let stage_state = self.stage_state(slot);
                 if stage_state.live && stage_state.closes <= self.now {
-                    self.shut(slot);
-                    self.judge(slot, self.now);
+                    self.close_expired_stage(slot);
+                    self.evaluate_stage(slot, self.now);
                     ended |= !self.stage_state(slot).live;
                 }
             }
@@ -37,8 +37,8 @@ impl<'s> World<'s> {
     }
 
     /// The evening: stages in which somebody did something today are judged; what follows from it opens tomorrow.
-    pub(crate) fn judge_touched(&mut self) {
-        self.let_pass();
+    pub(crate) fn evaluate_changed_stages(&mut self) {
+        self.record_silent_consent();
         self.close_hearings();
         for at in 0..self.open_proposals.open().len() {
             let slot = self.open_proposals.open()[at];
@@ -46,9 +46,9 @@ impl<'s> World<'s> {
             if stage_state.live && std::mem::take(&mut stage_state.touched) {
                 let Stage { mechanism, lapses_after, .. } = self.stage(slot);
                 if let Mechanism::Dispute(rule) = mechanism {
-                    self.answer((rule, *lapses_after), slot);
+                    self.post_counter_answer((rule, *lapses_after), slot);
                 }
-                self.judge(slot, self.now + Ticks(1));
+                self.evaluate_stage(slot, self.now + Ticks(1));
             }
         }
     }
@@ -65,17 +65,17 @@ impl<'s> World<'s> {
     }
 
     /// The clock has run out: nobody reads for this stage any more. The closing moment does not count.
-    fn shut(&mut self, slot: Slot) {
+    fn close_expired_stage(&mut self, slot: Slot) {
         if self.stage_state(slot).stopped < Tick::NEVER || self.stage(slot).mechanism.clock().is_none() {
             return;
         }
         // A window of no length closes on the morning it opened: whoever was asked then is not asked twice by the next stage.
-        self.fresh.retain(|(_, asked)| *asked != slot);
-        self.close_books(slot, self.now);
+        self.finished_reads.retain(|(_, asked)| *asked != slot);
+        self.stop_proposal_reading(slot, self.now);
     }
 
     /// Takes a proposal off all desks and agendas; what readers have done so far is kept.
-    pub(in crate::world) fn close_books(&mut self, slot: Slot, morning: Tick) {
+    pub(in crate::world) fn stop_proposal_reading(&mut self, slot: Slot, morning: Tick) {
         if self.stage_state(slot).stopped < Tick::NEVER {
             return;
         }
@@ -86,7 +86,7 @@ impl<'s> World<'s> {
     }
 
     /// Asks the rule, and ends the stage if it has an answer. Stages that follow open at `next`.
-    fn judge(&mut self, slot: Slot, next: Tick) {
+    fn evaluate_stage(&mut self, slot: Slot, next: Tick) {
         let stage = self.stage(slot);
         if let Some(rule) = stage.mechanism.delegation() {
             self.count_with_delegates(rule, slot);
@@ -100,7 +100,7 @@ impl<'s> World<'s> {
             facts.memory = memory;
         }
         let (ending, memory) = (stage.ending(&facts), facts.memory);
-        self.keep_in_mind(stage, slot, memory);
+        self.store_rule_memory(stage, slot, memory);
         if let Some(ending) = ending {
             self.end_stage(slot, ending, next);
         }
@@ -109,7 +109,7 @@ impl<'s> World<'s> {
     /// What the rule may know of an open stage.
     pub(in crate::world) fn facts<'g>(&self, state: &ProposalState, groups: &'g [GroupFacts]) -> Facts<'g> {
         let stage_state = &state.stage_state;
-        let (at, row) = (state.proposal.idx(), self.row_of_kind(state.proposal, stage_state.stage));
+        let (at, row) = (state.proposal.idx(), self.kind_stage_row(state.proposal, stage_state.stage));
         Facts {
             elapsed: self.now.since(stage_state.opened),
             electorate: stage_state.electorate,
@@ -122,7 +122,7 @@ impl<'s> World<'s> {
             usual_turnout: self.participation.usual(row),
             memory: stage_state.memory,
             setting: Setting {
-                held: self.is_held(self.proposals.submitted[at]),
+                held: self.is_submission_on_hold(self.proposals.submitted[at]),
                 still: Some(self.seats.row(stage_state.row).electorate),
                 in_force: self.incumbents.approval(row),
                 asked: self.proposals.cost[at],
@@ -134,7 +134,7 @@ impl<'s> World<'s> {
     }
 
     /// Keeps what the rule noted, and moves the end of the stage where that moves it.
-    fn keep_in_mind(&mut self, stage: &Stage, slot: Slot, memory: Memory) {
+    fn store_rule_memory(&mut self, stage: &Stage, slot: Slot, memory: Memory) {
         let stage_state = &mut self.states[slot.idx()].stage_state;
         if stage_state.memory == memory {
             return;
@@ -146,83 +146,83 @@ impl<'s> World<'s> {
     }
 
     fn end_stage(&mut self, slot: Slot, ending: Ending, next: Tick) {
-        self.close_books(slot, next);
+        self.stop_proposal_reading(slot, next);
         self.objections.dismiss(slot);
         // Bonds of objections that nobody ruled on are paid back.
         self.release_bonds(slot, None, true);
         let stage = self.stage(slot);
-        self.note_who_counted(stage, slot, ending);
-        let part = self.note_turnout(stage, slot);
+        self.record_pivotality(stage, slot, ending);
+        let part = self.record_turnout(stage, slot);
         self.states[slot.idx()].stage_state.took_part = part;
         let proposal = self.states[slot.idx()].proposal;
         let StageState { stage: stage_id, row: row_idx, .. } = *self.stage_state(slot);
-        self.note_closing(stage, slot);
+        self.record_stage_result(stage, slot);
         if ending == Ending::Pass && self.stage_state(slot).for_hat {
-            self.lift(slot);
+            self.replace_incumbent(slot);
         }
         let appeal = match &stage.mechanism {
-            Mechanism::Jury(rule) if self.close_round(rule, slot, ending) => Some(rule.appeal_takes),
+            Mechanism::Jury(rule) if self.close_jury_round(rule, slot, ending) => Some(rule.appeal_takes),
             _ => None,
         };
         let state = &mut self.states[slot.idx()];
         state.stage_state.live = false;
-        state.readers.act.fill(Act::None);
+        state.readers.act.fill(StageAction::None);
         self.events.push(Event::StageEnded(proposal, stage_id, ending));
         let at = proposal.idx();
         let source = &self.scenario.sources[self.proposals.source[at].idx()];
         let is_asked = stage.mechanism.asks() != Asks::Nothing;
         if let Some(body) = self.states[slot.idx()].audience.filter(|_| is_asked && ending == Ending::Pass) {
-            self.note_passage(slot, body, stage.at_meeting);
+            self.announce_passed_proposal(slot, body, stage.at_meeting);
         }
         let is_own = !is_asked || self.seats.row(row_idx).body.is_none_or(|body| body == source.body);
         self.proposals.local[at] &= is_own;
         if let Some(cell) = source.cell().filter(|_| !is_own && part > 0) {
-            self.hold_to_purpose(cell);
+            self.correct_cell_drift(cell);
         }
         if let Some(takes) = appeal {
-            self.settle_loners(slot);
-            self.queues.rejoin(proposal, stage_id, next + takes);
+            self.save_reading_progress(slot);
+            self.stage_queues.rejoin(proposal, stage_id, next + takes);
             return;
         }
-        self.go_on(slot, (stage_id, ending), next);
+        self.advance_on_route(slot, (stage_id, ending), next);
     }
 
     /// Where the proposal goes from the stage that has ended.
-    fn go_on(&mut self, slot: Slot, (stage_id, ending): (StageId, Ending), next: Tick) {
+    fn advance_on_route(&mut self, slot: Slot, (stage_id, ending): (StageId, Ending), next: Tick) {
         let proposal = self.states[slot.idx()].proposal;
         let at = proposal.idx();
         let source = &self.scenario.sources[self.proposals.source[at].idx()];
         let route = &self.scenario.kinds[source.kind.idx()].route;
         let step = route::advance(route, stage_id, ending, self.proposals.cost[at], self.proposals.revisions[at]);
         if matches!(step, Step::Enter(_) | Step::Escalate(_) | Step::Revise(..)) {
-            self.settle_loners(slot);
+            self.save_reading_progress(slot);
         }
         if !matches!(step, Step::Escalate(_)) {
             self.settle_stakes(proposal, Some(stage_id), ending == Ending::Pass);
         }
         match step {
-            Step::Enter(stage) => self.queues.join(proposal, stage, next),
+            Step::Enter(stage) => self.stage_queues.join(proposal, stage, next),
             Step::Escalate(stage) => {
                 self.events.push(Event::Escalated(proposal, stage));
-                self.queues.join(proposal, stage, next);
+                self.stage_queues.join(proposal, stage, next);
             }
             Step::Revise(stage, takes) => {
                 self.proposals.revisions[at] += 1;
-                self.proposals.step[at].iter_mut().for_each(|axis| *axis *= CONCESSION);
-                self.proposals.pull[at] *= CONCESSION;
+                self.proposals.step[at].iter_mut().for_each(|axis| *axis *= REVISION_STEP_FACTOR);
+                self.proposals.pull[at] *= REVISION_STEP_FACTOR;
                 self.sentiment.forget_objections(proposal);
                 self.events.push(Event::Revised(proposal));
-                self.queues.join(proposal, stage, next + takes);
+                self.stage_queues.join(proposal, stage, next + takes);
             }
             Step::Passed => self.open_proposals.accept(proposal),
-            Step::Rejected => self.decide(proposal, Outcome::Rejected),
-            Step::Lapsed => self.decide(proposal, Outcome::Lapsed),
-            Step::Withdrawn => self.decide(proposal, Outcome::Withdrawn),
+            Step::Rejected => self.finalize_proposal(proposal, Outcome::Rejected),
+            Step::Lapsed => self.finalize_proposal(proposal, Outcome::Lapsed),
+            Step::Withdrawn => self.finalize_proposal(proposal, Outcome::Withdrawn),
         }
     }
 
     /// The row that stands for a stage of a proposal's kind, whoever proposes.
-    pub(in crate::world) fn row_of_kind(&self, proposal: ProposalId, stage: StageId) -> usize {
+    pub(in crate::world) fn kind_stage_row(&self, proposal: ProposalId, stage: StageId) -> usize {
         let kind = self.kind_of(proposal);
         let first = self.scenario.sources.iter().position(|source| source.kind == kind).expect("some source proposes this kind");
         self.seats.row_of(SourceId::at(first), stage)

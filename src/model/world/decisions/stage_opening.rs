@@ -3,9 +3,9 @@
 use crate::event::Event;
 use crate::scenario::has_deadline;
 use crate::world::World;
-use crate::world::attention::readers::{Act, Marks, Readers};
+use crate::world::attention::readers::{Flags, Readers, StageAction};
 use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
-use crate::world::money::stakes::On;
+use crate::world::money::stakes::StakeTarget;
 use folkmoot_base::rules::route::Stage;
 use folkmoot_base::rules::{Asks, Mechanism};
 use folkmoot_base::units::{ProposalId, StageId};
@@ -20,21 +20,21 @@ impl World<'_> {
         self.events.push(Event::StageOpened(proposal, stage_id));
         if stage.mechanism.asks() != Asks::Nothing {
             self.states[slot.idx()].audience = self.seats.row(row_idx).body;
-            self.invite(slot, stage);
+            self.invite_eligible(slot, stage);
         } else {
-            self.keep_watch(slot);
+            self.invite_observers(slot);
         }
         if let Mechanism::Dispute(rule) = &stage.mechanism {
             // The proposer claims that it should pass.
-            let made = self.stake(slot, self.proposals.proposer[proposal.idx()], rule.bond, On::Claim);
+            let made = self.try_place_stake(slot, self.proposals.proposer[proposal.idx()], rule.bond, StakeTarget::Claim);
             self.states[slot.idx()].stage_state.claim.is_missing = !made;
         } else if let Mechanism::Jury(rule) = &stage.mechanism {
-            self.open_case(rule, slot);
+            self.open_jury_case(rule, slot);
         }
     }
 
     /// Everybody entitled may act; those who have not read the proposal find it on their desk.
-    fn invite(&mut self, slot: Slot, stage: &Stage) {
+    fn invite_eligible(&mut self, slot: Slot, stage: &Stage) {
         let row_idx = self.stage_state(slot).row;
         let body = self.seats.row(row_idx).body.expect("a stage that asks has a body");
         let rules = &self.scenario.bodies[body.idx()];
@@ -48,13 +48,13 @@ impl World<'_> {
             let range = run.up_to(row.seats);
             let ProposalState { readers: Readers { marks, act, .. }, stage_state, .. } = &mut states[slot.idx()];
             stage_state.run_of[run.group] = u32::try_from(idx).expect("runs are fewer than seats");
-            act[range.clone()].fill(Act::None);
-            marks[range.end..run.parties().end].iter_mut().for_each(|marks| marks.clear(Marks::SEATED));
+            act[range.clone()].fill(StageAction::None);
+            marks[range.end..run.parties().end].iter_mut().for_each(|marks| marks.clear(Flags::SEATED));
             let members = marks[range.clone()].iter_mut().zip(&parties.active[range.clone()]);
             members.for_each(|(marks, active)| marks.seat(*active));
             let group = run.group;
             if drawn.is_some() || rules.elected.is_some() {
-                self.keep_chosen(slot, drawn.is_some(), (body, idx), range.clone());
+                self.keep_selected(slot, drawn.is_some(), (body, idx), range.clone());
             }
             let state = &mut self.states[slot.idx()];
             let proposer = self.proposals.proposer[state.proposal.idx()].idx();
@@ -62,9 +62,9 @@ impl World<'_> {
                 state.give_up(proposer, state.stage_state.run_of[group]);
             }
             if let Some(turnout) = self.scenario.groups[group].turnout.filter(|_| has_deadline(stage)) {
-                self.expect_turnout(slot, group, range, turnout);
+                self.schedule_turnout(slot, group, range, turnout);
             } else if !stage.at_meeting {
-                self.lay_before(slot, group, range);
+                self.assign_to_readers(slot, group, range);
             }
         }
         if stage.at_meeting {
@@ -73,7 +73,7 @@ impl World<'_> {
     }
 
     /// Only time decides. Those who may protest go on reading, or else those who decided before, if people react to what they learn.
-    fn keep_watch(&mut self, slot: Slot) {
+    fn invite_observers(&mut self, slot: Slot) {
         let law = &self.scenario.organisation.vigilance;
         let state = &mut self.states[slot.idx()];
         state.audience = self.scenario.organisation.protest.map(|protest| protest.body).or(state.audience);
@@ -84,7 +84,7 @@ impl World<'_> {
             let (group, range) = (run.group, run.parties());
             let members = states[slot.idx()].readers.marks[range.clone()].iter_mut().zip(&parties.active[range.clone()]);
             members.for_each(|(marks, active)| marks.seat(*active));
-            self.lay_before(slot, group, range);
+            self.assign_to_readers(slot, group, range);
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Proposals that wait for a stage to open. Some stages do not take everything at once: so many at a time, or one in each period.
 //! What waits keeps its order.
 
-use crate::reuse::Reuse;
+use crate::reuse::ReusableBuffer;
 use crate::world::World;
 use folkmoot_base::rules::tally::moloch;
 use folkmoot_base::units::{ProposalId, StageId, Tick};
@@ -9,41 +9,41 @@ use folkmoot_base::units::{ProposalId, StageId, Tick};
 /// A proposal that enters a stage on a coming morning.
 #[derive(Clone, Copy, Debug)]
 struct ScheduledOpening {
-    at: Tick,
+    opens_at: Tick,
     proposal: ProposalId,
     stage: StageId,
     /// Whether it has been given its period, where the stage lets one in for each.
-    paced: bool,
+    has_assigned_period: bool,
 }
 
 /// What waits for a stage.
 #[derive(Default)]
-pub(in crate::world) struct Queues {
+pub(in crate::world) struct StageQueues {
     openings: Vec<ScheduledOpening>,
     /// The last period that was given to a proposal, by stage of a kind.
-    pipelines: Vec<Option<u64>>,
+    last_assigned_period: Vec<Option<u64>>,
 }
 
-impl Queues {
+impl StageQueues {
     /// Nothing waits, and no period has been given to anybody.
     pub fn restart(&mut self, n_rows: usize) {
-        *self = Queues { openings: self.openings.emptied(), pipelines: self.pipelines.emptied() };
-        self.pipelines.resize(n_rows, None);
+        *self = StageQueues { openings: self.openings.emptied(), last_assigned_period: self.last_assigned_period.emptied() };
+        self.last_assigned_period.resize(n_rows, None);
     }
 
     /// A proposal enters a stage on this morning, or when its turn comes.
     pub fn join(&mut self, proposal: ProposalId, stage: StageId, at: Tick) {
-        self.openings.push(ScheduledOpening { at, proposal, stage, paced: false });
+        self.openings.push(ScheduledOpening { opens_at: at, proposal, stage, has_assigned_period: false });
     }
 
     /// A proposal comes back to the stage that it was in, and needs no new period.
     pub fn rejoin(&mut self, proposal: ProposalId, stage: StageId, at: Tick) {
-        self.openings.push(ScheduledOpening { at, proposal, stage, paced: true });
+        self.openings.push(ScheduledOpening { opens_at: at, proposal, stage, has_assigned_period: true });
     }
 
     /// The same, in front of all that waits.
     pub fn rejoin_in_front(&mut self, proposal: ProposalId, stage: StageId, at: Tick) {
-        self.openings.insert(0, ScheduledOpening { at, proposal, stage, paced: true });
+        self.openings.insert(0, ScheduledOpening { opens_at: at, proposal, stage, has_assigned_period: true });
     }
 }
 
@@ -52,18 +52,18 @@ impl World<'_> {
     pub fn queued(&self) -> impl Iterator<Item = (ProposalId, StageId)> {
         let is_held = |opening: &&ScheduledOpening| {
             let stage = &self.scenario.kinds[self.kind_of(opening.proposal).idx()].route[opening.stage.idx()];
-            opening.at < self.now || opening.paced && stage.one_per.is_some()
+            opening.opens_at < self.now || opening.has_assigned_period && stage.one_per.is_some()
         };
-        self.queues.openings.iter().filter(is_held).map(|opening| (opening.proposal, opening.stage))
+        self.stage_queues.openings.iter().filter(is_held).map(|opening| (opening.proposal, opening.stage))
     }
 
     /// Opens the stages that are due, in the order in which they were asked for, and says whether there were any.
-    pub(in crate::world) fn open_due(&mut self) -> bool {
+    pub(in crate::world) fn open_due_stages(&mut self) -> bool {
         let (mut at, mut any) = (0, false);
-        while at < self.queues.openings.len() {
-            let opening = self.queues.openings[at];
-            if opening.at <= self.now && self.may_enter(at) {
-                self.queues.openings.remove(at);
+        while at < self.stage_queues.openings.len() {
+            let opening = self.stage_queues.openings[at];
+            if opening.opens_at <= self.now && self.may_enter_stage(at) {
+                self.stage_queues.openings.remove(at);
                 self.open_stage(opening.proposal, opening.stage);
                 any = true;
             } else {
@@ -74,19 +74,19 @@ impl World<'_> {
     }
 
     /// Whether a proposal that is due may enter its stage now. One that is given a later period waits for that.
-    fn may_enter(&mut self, opening: usize) -> bool {
-        let asked = self.queues.openings[opening];
+    fn may_enter_stage(&mut self, opening: usize) -> bool {
+        let asked = self.stage_queues.openings[opening];
         let kind = self.kind_of(asked.proposal);
         let stage = &self.scenario.kinds[kind.idx()].route[asked.stage.idx()];
-        if let Some(period) = stage.one_per.filter(|_| !asked.paced) {
+        if let Some(period) = stage.one_per.filter(|_| !asked.has_assigned_period) {
             // Periods are counted for a stage of a kind, whoever proposes.
-            let row = self.row_of_kind(asked.proposal, asked.stage);
+            let row = self.kind_stage_row(asked.proposal, asked.stage);
             let now = u64::from(self.now.0 / period.0.max(1));
-            let starts = moloch::starts(now, self.queues.pipelines[row]);
-            self.queues.pipelines[row] = Some(starts);
+            let starts = moloch::starts(now, self.stage_queues.last_assigned_period[row]);
+            self.stage_queues.last_assigned_period[row] = Some(starts);
             let at = u32::try_from(starts).ok().and_then(|starts| starts.checked_mul(period.0)).map_or(Tick::NEVER, Tick);
-            self.queues.openings[opening].at = at;
-            self.queues.openings[opening].paced = true;
+            self.stage_queues.openings[opening].opens_at = at;
+            self.stage_queues.openings[opening].has_assigned_period = true;
             return false;
         }
         stage.at_a_time.is_none_or(|most| self.n_in_stage(asked.proposal, asked.stage) < most as usize)

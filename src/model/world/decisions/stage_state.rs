@@ -3,7 +3,7 @@
 //! It is built when the stage opens, and reuses only the previous stage's allocations. State that must outlast a stage belongs
 //! in [`crate::world::decisions::proposal_state::ProposalState`].
 
-use crate::reuse::{Reuse, refilled, with_defaults};
+use crate::reuse::{ReusableBuffer, take_and_refill, with_defaults};
 use crate::world::Seats;
 use crate::world::members::weight_snapshots::WeightTable;
 use folkmoot_base::rules::choice::Mark;
@@ -15,7 +15,7 @@ use std::cmp::Reverse;
 use std::sync::Arc;
 
 /// The run of groups that do not sit in the body.
-pub(in crate::world) const NO_RUN: u32 = u32::MAX;
+pub(in crate::world) const NO_SEAT_RUN: u32 = u32::MAX;
 
 /// One stage of one proposal.
 #[derive(Clone, Debug)]
@@ -62,17 +62,17 @@ pub(in crate::world) struct StageState {
     pub groups: Vec<GroupFacts>,
     /// What each party weighed when it opened: what is bought or lost later counts from the next stage on.
     pub weight: Arc<WeightTable>,
-    /// By group: its run of seats in the body; [`NO_RUN`] without one.
+    /// By group: its run of seats in the body; [`NO_SEAT_RUN`] without one.
     pub run_of: Vec<u32>,
     /// By party, where silent seats are represented; else empty.
-    pub mandates: Vec<Mandate>,
+    pub mandates: Vec<DelegatedWeight>,
     /// Members with a given turnout who are still to come, with their day; the next is the last.
     pub expected: Vec<Reverse<(Tick, PartyId)>>,
 }
 
 /// What a ballot carries besides its own seat, and whether somebody else's ballot carries this one.
 #[derive(Clone, Copy, Debug, Default)]
-pub(in crate::world) struct Mandate {
+pub(in crate::world) struct DelegatedWeight {
     /// With its own.
     pub side: Side,
     /// Whether it is silent and another speaks for it.
@@ -82,7 +82,7 @@ pub(in crate::world) struct Mandate {
 impl StageState {
     /// Before the first stage.
     pub fn new(n_groups: usize) -> StageState {
-        StageState::blank(Arc::default(), vec![NO_RUN; n_groups])
+        StageState::empty(Arc::default(), vec![NO_SEAT_RUN; n_groups])
     }
 
     /// A stage opens this morning, in the room of the last.
@@ -115,15 +115,16 @@ impl StageState {
             groups: self.groups.emptied(),
             mandates: self.mandates.emptied(),
             expected: self.expected.emptied(),
-            ..StageState::blank(weight, refilled(&mut self.run_of, NO_RUN))
+            ..StageState::empty(weight, take_and_refill(&mut self.run_of, NO_SEAT_RUN))
         }
     }
 
     /// Not `Default`, which would allocate for the weights whenever a stage opens.
-    fn blank(weight: Arc<WeightTable>, run_of: Vec<u32>) -> StageState {
+    fn empty(weight: Arc<WeightTable>, run_of: Vec<u32>) -> StageState {
         with_defaults!(StageState {
             stage: StageId(0), closes: Tick::NEVER, latest: Tick::NEVER, only_no_from: Tick::NEVER, weight, run_of;
-            row, live, opened, stopped, touched, tabled, for_hat, by_group, takes_vetoes, chosen, ballots, claim, memory, accusers, took_part,
+            row, live, opened, stopped, touched, tabled, for_hat, by_group, takes_vetoes, chosen, ballots, claim, memory,
+            accusers, took_part,
             electorate, count, own_ballots, objections, pending, groups, mandates, expected
         })
     }

@@ -15,29 +15,29 @@ use folkmoot_base::units::{MAX_AXES, Money, PartyId, Point, ProposalId, SourceId
 /// How far a stream of ideas has come.
 #[derive(Clone, Debug)]
 pub(in crate::world) struct Arrivals {
-    dice: IdeaDice,
+    rngs: IdeaRandomStreams,
     /// The next idea's number in its source.
-    number: u32,
+    next_id: u32,
     /// When it comes, in ticks from the start.
-    at: f64,
-    met: (u32, u32),
+    next_time: f64,
+    n_encountered: (u32, u32),
 }
 
 impl Arrivals {
     /// How many of the source's proposals were stopped, and how many were accepted, with money for them or not.
     pub fn met(&self) -> (u32, u32) {
-        self.met
+        self.n_encountered
     }
 
     /// Takes in how a decision on one of them ended.
     pub fn heard(&mut self, stopped: bool) {
-        self.met.0 += u32::from(stopped);
-        self.met.1 += u32::from(!stopped);
+        self.n_encountered.0 += u32::from(stopped);
+        self.n_encountered.1 += u32::from(!stopped);
     }
 }
 
 /// What is drawn for each idea of a source.
-const DRAWN: [Purpose; 6 + MAX_AXES] = {
+const IDEA_DRAW_PURPOSES: [Purpose; 6 + MAX_AXES] = {
     let [axis_0, axis_1, axis_2, axis_3] = axes::STEP;
     let shared = Purpose::SharedError;
     [Purpose::Gap, Purpose::Cost, Purpose::Merit, Purpose::Risk, Purpose::Proposer, shared, axis_0, axis_1, axis_2, axis_3]
@@ -45,27 +45,27 @@ const DRAWN: [Purpose; 6 + MAX_AXES] = {
 
 /// The dice of one source's ideas: ideas that follow each other share blocks of numbers.
 #[derive(Clone, Debug)]
-struct IdeaDice([Stream; DRAWN.len()]);
+struct IdeaRandomStreams([Stream; IDEA_DRAW_PURPOSES.len()]);
 
-impl IdeaDice {
-    fn of(dice: &Dice, source: Key) -> IdeaDice {
-        IdeaDice(DRAWN.map(|purpose| dice.stream(purpose, source, Key::NONE, 0)))
+impl IdeaRandomStreams {
+    fn for_source(dice: &Dice, source: Key) -> IdeaRandomStreams {
+        IdeaRandomStreams(IDEA_DRAW_PURPOSES.map(|purpose| dice.stream(purpose, source, Key::NONE, 0)))
     }
 
     /// The uniform number of the source's idea `number`.
-    fn draw(&mut self, purpose: Purpose, number: u32) -> f64 {
-        let at = DRAWN.iter().position(|drawn| *drawn == purpose).expect("ideas draw for no other purpose");
+    fn draw_uniform(&mut self, purpose: Purpose, number: u32) -> f64 {
+        let at = IDEA_DRAW_PURPOSES.iter().position(|drawn| *drawn == purpose).expect("ideas draw for no other purpose");
         self.0[at].seek(u64::from(number));
         self.0[at].uniform()
     }
 
     /// Ticks between the source's idea `number - 1` and `number`.
-    fn gap(&mut self, scenario: &Scenario, source: &Source, number: u32) -> f64 {
+    fn interarrival_time(&mut self, scenario: &Scenario, source: &Source, number: u32) -> f64 {
         let per_tick = source.per_day * scenario.clock.days_per_tick();
         if per_tick <= 0.0 {
             return f64::INFINITY;
         }
-        -math::ln(self.draw(Purpose::Gap, number)) / per_tick
+        -math::ln(self.draw_uniform(Purpose::Gap, number)) / per_tick
     }
 }
 
@@ -75,7 +75,7 @@ pub struct Idea {
     /// The stream that it came from.
     pub source: SourceId,
     pub(in crate::world) lineage: Lineage,
-    pub(in crate::world) arrival: u32,
+    pub(in crate::world) arrival_number: u32,
     pub(in crate::world) merit: f64,
     /// Who has it.
     pub proposer: PartyId,
@@ -89,7 +89,7 @@ pub struct Idea {
     pub step: Point,
     pub(in crate::world) shared_error: f64,
     /// The share of the way to its target that the step covers, 0 to 1.
-    pub(in crate::world) pull: f64,
+    pub(in crate::world) step_fraction: f64,
 }
 
 impl Idea {
@@ -98,31 +98,31 @@ impl Idea {
         self.cost = Money((self.cost.0 as f64 * factor) as u64);
         self.size *= factor;
         self.step.iter_mut().for_each(|axis| *axis *= factor);
-        self.pull *= factor;
+        self.step_fraction *= factor;
         self
     }
 }
 
 impl World<'_> {
     /// Sets every stream to its first idea.
-    pub(in crate::world) fn restart_arrivals(&mut self) {
+    pub(in crate::world) fn restart_idea_streams(&mut self) {
         for source in &self.scenario.sources {
-            let mut dice = IdeaDice::of(&self.dice, source.key);
-            let at = dice.gap(self.scenario, source, 0);
-            self.arrivals.push(Arrivals { dice, number: 0, at, met: (0, 0) });
+            let mut rngs = IdeaRandomStreams::for_source(&self.rng, source.key);
+            let next_time = rngs.interarrival_time(self.scenario, source, 0);
+            self.arrivals.push(Arrivals { rngs, next_id: 0, next_time, n_encountered: (0, 0) });
         }
     }
 
     /// The source's next idea if it comes in this tick.
     pub(crate) fn next_idea(&mut self, source: SourceId) -> Option<Idea> {
         loop {
-            let Arrivals { dice, number: next, at, .. } = &mut self.arrivals[source.idx()];
-            if *at >= f64::from(self.now.0 + 1) {
+            let Arrivals { rngs, next_id: next, next_time, .. } = &mut self.arrivals[source.idx()];
+            if *next_time >= f64::from(self.now.0 + 1) {
                 return None;
             }
             let number = *next;
             *next += 1;
-            *at += dice.gap(self.scenario, &self.scenario.sources[source.idx()], *next);
+            *next_time += rngs.interarrival_time(self.scenario, &self.scenario.sources[source.idx()], *next);
             if let Some(idea) = self.draw_idea(source, number) {
                 return Some(idea);
             }
@@ -132,41 +132,41 @@ impl World<'_> {
     /// `None` when nobody is left to have it.
     fn draw_idea(&mut self, id: SourceId, number: u32) -> Option<Idea> {
         let scenario = self.scenario;
-        let World { seats, parties, teams, ideals, position, arrivals, plot, .. } = self;
+        let World { seats, parties, teams, ideal_points, position, arrivals, adversary, .. } = self;
         let source = &scenario.sources[id.idx()];
-        let mut draw = |purpose| arrivals[id.idx()].dice.draw(purpose, number);
+        let mut draw = |purpose| arrivals[id.idx()].rngs.draw_uniform(purpose, number);
         let cost = Money((source.cost.drawn(|| draw(Purpose::Cost)).clamp(0.0, MOST_MONEY) * Money::MAJOR as f64) as u64);
         let size = cost.major() / scenario.value.size_one();
         let members = seats.n_seats(source.body);
         let chosen = (draw(Purpose::Proposer) * f64::from(members)) as usize;
         let bars_thieves = scenario.kinds[source.kind.idx()].admission.bars_thieves;
         let circle = seats.members(source.body).cycle().skip(chosen).take(members as usize);
-        let proposer = { circle }.find(|party| parties.active[party.idx()] && !(bars_thieves && plot.is_exposed(*party)))?;
+        let proposer = { circle }.find(|party| parties.active[party.idx()] && !(bars_thieves && adversary.is_exposed(*party)))?;
         let target = match source.cell() {
             Some(cell) => teams[cell.idx()].position,
-            None => ideals.of(proposer),
+            None => ideal_points.of(proposer),
         };
         let reach = math::sqrt(size);
-        let pull = (reach * scenario.space.step_share.value()).min(1.0);
+        let step_fraction = (reach * scenario.space.step_share.value()).min(1.0);
         let mut step = Point::default();
         for axis in 0..scenario.space.axes as usize {
             let noise = match scenario.space.step_noise.0 {
                 sd if sd > 0.0 => sd * math::normal_quantile(draw(axes::STEP[axis])),
                 _ => 0.0,
             };
-            step[axis] = pull * (target[axis] - position.course()[axis]) + reach * noise;
+            step[axis] = step_fraction * (target[axis] - position.course()[axis]) + reach * noise;
         }
         Some(Idea {
             source: id,
             lineage: Lineage::of(source.key, number),
-            arrival: number,
+            arrival_number: number,
             merit: source.merit.drawn(|| draw(Purpose::Merit)),
             proposer,
             cost,
             size,
             risk: source.risk.drawn(|| draw(Purpose::Risk)).max(0.0),
             step,
-            pull,
+            step_fraction,
             shared_error: match scenario.organisation.vigilance.shared_error.num {
                 0 => 0.0,
                 _ => math::normal_quantile(draw(Purpose::SharedError)),
@@ -175,7 +175,7 @@ impl World<'_> {
     }
 
     /// An idea that its owner does not like stays where it is.
-    pub(crate) fn keep_back(&mut self, idea: &Idea) {
+    pub(crate) fn withhold_idea(&mut self, idea: &Idea) {
         self.events.push(Event::KeptBack(idea.source));
     }
 
@@ -183,7 +183,7 @@ impl World<'_> {
     ///
     /// * `diverted`: part of its cost that would go where it should not.
     /// * `adversary`: whether the adversary chose it.
-    pub(crate) fn submit(&mut self, idea: &Idea, diverted: Money, adversary: bool) -> ProposalId {
+    pub(crate) fn submit_proposal(&mut self, idea: &Idea, diverted: Money, adversary: bool) -> ProposalId {
         let scenario = self.scenario;
         let proposal = ProposalId::at(self.proposals.count());
         let source = &scenario.sources[idea.source.idx()];
@@ -192,13 +192,13 @@ impl World<'_> {
         let hollow = if diverted > Money(0) { diverted.major() / idea.cost.major() } else { 0.0 };
         let (merit, loss) = (idea.merit * (1.0 - hollow), scenario.value.diversion_loss.0 * hollow);
         let worth = if diverted > Money(0) { -loss.max(f64::MIN_POSITIVE) } else { merit + course_worth };
-        let InitialScrutiny { stakes, need, doubt } = self.welcome(source, idea.cost, idea.proposer);
-        let obstructed = self.obstructs(idea.proposer);
+        let InitialScrutiny { stakes, need, doubt } = self.initial_scrutiny(source, idea.cost, idea.proposer);
+        let obstructed = self.try_obstruct_proposal(idea.proposer);
 
         let table = &mut self.proposals;
         table.source.push(idea.source);
         table.lineage.push(idea.lineage);
-        table.arrival.push(idea.arrival);
+        table.arrival.push(idea.arrival_number);
         table.proposer.push(idea.proposer);
         table.cost.push(idea.cost);
         table.size.push(idea.size);
@@ -211,7 +211,7 @@ impl World<'_> {
         table.loss.push(loss);
         table.risk.push(idea.risk);
         table.step.push(idea.step);
-        table.pull.push(idea.pull);
+        table.pull.push(idea.step_fraction);
         table.origin.push(*self.position.course());
         table.worth.push(worth);
         table.submitted.push(self.now);
@@ -226,33 +226,33 @@ impl World<'_> {
         table.decided.push(Tick::NEVER);
         table.completed.push(Tick::NEVER);
 
-        let slot = self.take_slot(proposal);
+        let slot = self.allocate_slot(proposal);
         self.proposals.slot.push(slot);
-        self.tell_its_own(slot);
+        self.inform_originators(slot);
         if let Some(cell) = source.cell() {
             self.teams[cell.idx()].waiting += 1;
         }
         self.events.push(Event::Submitted(proposal));
-        self.present(proposal);
+        self.admit_or_enqueue(proposal);
         proposal
     }
 
     /// Whoever brings a proposal forward knows it, and so do the adversary's insiders if they are to support or oppose it.
-    fn tell_its_own(&mut self, slot: Slot) {
+    fn inform_originators(&mut self, slot: Slot) {
         let at = self.states[slot.idx()].proposal.idx();
-        self.brief(slot, self.proposals.proposer[at]);
+        self.inform_party(slot, self.proposals.proposer[at]);
         if self.proposals.adversary[at] || self.proposals.obstructed[at] {
             for p in 0..self.parties.bought.len() {
                 if self.parties.bought[p] {
-                    self.brief(slot, PartyId::at(p));
+                    self.inform_party(slot, PartyId::at(p));
                 }
             }
         }
     }
 
     /// A party knows a proposal that is new without having to read it.
-    pub(in crate::world) fn brief(&mut self, slot: Slot, party: PartyId) {
-        let World { scenario, states, dice, parties, proposals, .. } = self;
+    pub(in crate::world) fn inform_party(&mut self, slot: Slot, party: PartyId) {
+        let World { scenario, states, rng: dice, parties, proposals, .. } = self;
         JudgementContext { scenario, dice, parties, proposals }.read(&mut states[slot.idx()], party);
     }
 }

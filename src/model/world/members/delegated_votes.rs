@@ -6,12 +6,12 @@
 //!
 //! Who trusts whom is drawn once, with the people. Where a stage represents nobody nothing here is called.
 
-use crate::reuse::emptied_each;
+use crate::reuse::take_each;
 use crate::scenario::{Group, Scenario};
 use crate::world::World;
-use crate::world::attention::readers::{Act, Marks};
+use crate::world::attention::readers::{Flags, StageAction};
 use crate::world::decisions::slot::Slot;
-use crate::world::decisions::stage_state::Mandate;
+use crate::world::decisions::stage_state::DelegatedWeight;
 use folkmoot_base::dice::{Dice, Key, Purpose, Stream};
 use folkmoot_base::rules::delegation::liquid::{self, Passing};
 use folkmoot_base::rules::{Count, Side};
@@ -26,7 +26,7 @@ pub(in crate::world) struct Delegates {
 impl Delegates {
     /// Draws who trusts whom.
     pub fn restart(&mut self, scenario: &Scenario, dice: &Dice) {
-        *self = Delegates { by_kind: emptied_each(&mut self.by_kind, scenario.kinds.len()) };
+        *self = Delegates { by_kind: take_each(&mut self.by_kind, scenario.kinds.len()) };
         for (kind, delegates) in scenario.kinds.iter().zip(&mut self.by_kind) {
             if kind.route.iter().all(|stage| stage.mechanism.delegation().is_none()) {
                 continue;
@@ -62,7 +62,7 @@ fn draw_delegates(
 
 impl World<'_> {
     /// Counts again where somebody who was spoken for may have left.
-    pub(in crate::world) fn recount(&mut self) {
+    pub(in crate::world) fn recount_delegated_votes(&mut self) {
         for at in 0..self.open_proposals.open().len() {
             let slot = self.open_proposals.open()[at];
             let stage_state = self.stage_state(slot);
@@ -85,9 +85,9 @@ impl World<'_> {
             (group.approvals, group.refusals) = (Side::default(), Side::default());
             for p in run.parties() {
                 match readers.act[p] {
-                    Act::Yes => group.approvals.add(state.stage_state.weight[p]),
-                    Act::No | Act::Veto | Act::Abstain => group.refusals.add(state.stage_state.weight[p]),
-                    Act::None | Act::Judged | Act::Stands => {}
+                    StageAction::Yes => group.approvals.add(state.stage_state.weight[p]),
+                    StageAction::No | StageAction::Veto | StageAction::Abstain => group.refusals.add(state.stage_state.weight[p]),
+                    StageAction::None | StageAction::Judged | StageAction::Stands => {}
                 }
             }
         }
@@ -102,9 +102,9 @@ impl World<'_> {
         let delegates = &delegates.by_kind[kind.idx()];
         let mut mandates = std::mem::take(&mut state.stage_state.mandates);
         mandates.clear();
-        mandates.resize(state.readers.act.len(), Mandate::default());
+        mandates.resize(state.readers.act.len(), DelegatedWeight::default());
         let readers = &state.readers;
-        let sits = |p: usize| readers.marks[p].any(Marks::SEATED);
+        let sits = |p: usize| readers.marks[p].any(Flags::SEATED);
         let votes = |p: usize| sits(p) && readers.act[p].is_ballot();
         // Whoever sat when the stage opened is counted, whatever an election has changed since.
         for party in seats.chairs(body).filter(|party| sits(party.idx())) {
@@ -124,13 +124,15 @@ impl World<'_> {
             let (side, own) = (&mut mandates[p].side, state.stage_state.weight[p]);
             side.weight = rule.carried(own, side.weight, state.stage_state.electorate.weight);
             let (choice, own_choice) = match readers.act[p] {
-                Act::Yes => (&mut count.yes, &mut own_ballots.yes),
-                Act::No | Act::Veto => (&mut count.no, &mut own_ballots.no),
-                Act::None | Act::Abstain | Act::Judged | Act::Stands => (&mut count.abstain, &mut own_ballots.abstain),
+                StageAction::Yes => (&mut count.yes, &mut own_ballots.yes),
+                StageAction::No | StageAction::Veto => (&mut count.no, &mut own_ballots.no),
+                StageAction::None | StageAction::Abstain | StageAction::Judged | StageAction::Stands => {
+                    (&mut count.abstain, &mut own_ballots.abstain)
+                }
             };
             *choice = *choice + *side;
             own_choice.add(own);
-            if readers.act[p] == Act::Veto {
+            if readers.act[p] == StageAction::Veto {
                 vetoes = vetoes + *side;
                 own_vetoes.add(own);
             }

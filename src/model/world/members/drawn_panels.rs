@@ -6,7 +6,7 @@
 
 use crate::event::Event;
 use crate::world::World;
-use crate::world::attention::readers::Marks;
+use crate::world::attention::readers::Flags;
 use crate::world::decisions::slot::Slot;
 use crate::world::members::seat_run::SeatRun;
 use folkmoot_base::dice::Purpose;
@@ -19,14 +19,14 @@ use std::ops::Range;
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct Panel {
     /// Who was drawn, in order of their ids.
-    seats: Vec<PartyId>,
-    hat: Vec<(f64, PartyId)>,
+    members: Vec<PartyId>,
+    lottery_draws: Vec<(f64, PartyId)>,
 }
 
 impl World<'_> {
     /// Draws the panel of a stage that opens; its electorate is counted as its members are invited. Who is recused is not drawn.
     pub(in crate::world) fn draw_panel(&mut self, slot: Slot, stage: &Stage, seats: u32) {
-        let World { seats: chairs, states, dice, proposals, parties, panel, events, .. } = self;
+        let World { seats: chairs, states, rng, proposals, parties, drawn_panel, events, .. } = self;
         let state = &mut states[slot.idx()];
         let (proposal, row) = (state.proposal, chairs.row(state.stage_state.row));
         let body = row.body.expect("a panel is drawn from a body");
@@ -36,33 +36,33 @@ impl World<'_> {
         let proposer = proposals.proposer[proposal.idx()];
         state.stage_state.electorate = Side::default();
         state.stage_state.groups.fill(GroupFacts::default());
-        panel.hat.clear();
+        drawn_panel.lottery_draws.clear();
         for run in chairs.runs(body) {
-            let mut stream = dice.stream(Purpose::Panel, subject, self.scenario.groups[run.group].key, 0);
+            let mut stream = rng.stream(Purpose::Panel, subject, self.scenario.groups[run.group].key, 0);
             for k in 0..run.len {
                 let (party, number) = (PartyId(run.first.0 + k), stream.uniform());
                 if parties.active[party.idx()] && !(stage.recuses_proposer && party == proposer) {
-                    panel.hat.push((number, party));
+                    drawn_panel.lottery_draws.push((number, party));
                 }
             }
         }
-        panel.hat.sort_unstable_by(|a, b| a.0.total_cmp(&b.0).then(a.1.cmp(&b.1)));
-        panel.seats.clear();
-        panel.seats.extend(panel.hat.iter().take(seats as usize).map(|(_, party)| *party));
-        panel.seats.sort_unstable();
-        events.extend(panel.seats.iter().map(|party| Event::Drawn(*party, proposal)));
+        drawn_panel.lottery_draws.sort_unstable_by(|a, b| a.0.total_cmp(&b.0).then(a.1.cmp(&b.1)));
+        drawn_panel.members.clear();
+        drawn_panel.members.extend(drawn_panel.lottery_draws.iter().take(seats as usize).map(|(_, party)| *party));
+        drawn_panel.members.sort_unstable();
+        events.extend(drawn_panel.members.iter().map(|party| Event::Drawn(*party, proposal)));
     }
 
     /// Of a run of seats only those who were chosen have a say: drawn for this proposal, or elected.
-    pub(in crate::world) fn keep_chosen(&mut self, slot: Slot, drawn: bool, (body, run): (BodyId, usize), range: Range<usize>) {
-        let World { seats, states, panel, .. } = self;
+    pub(in crate::world) fn keep_selected(&mut self, slot: Slot, drawn: bool, (body, run): (BodyId, usize), range: Range<usize>) {
+        let World { seats, states, drawn_panel, .. } = self;
         let state = &mut states[slot.idx()];
         let SeatRun { first, seat, .. } = seats.runs(body)[run];
         for p in range {
             let party = PartyId::at(p);
             let held = seats.is_held(body, seat + party.0 - first.0);
-            if !held || drawn && panel.seats.binary_search(&party).is_err() {
-                state.readers.marks[p].clear(Marks::MAY_ACT | Marks::SEATED);
+            if !held || drawn && drawn_panel.members.binary_search(&party).is_err() {
+                state.readers.marks[p].clear(Flags::MAY_ACT | Flags::SEATED);
             } else if drawn {
                 state.stage_state.electorate.add(state.stage_state.weight[p]);
                 state.stage_state.groups[run].electorate.add(state.stage_state.weight[p]);

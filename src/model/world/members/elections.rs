@@ -1,7 +1,7 @@
 //! Elected seats: holders, terms and recall, and the handover of open proposals when a sole decider leaves office.
 
 use crate::event::Event;
-use crate::reuse::{Reuse, emptied_each};
+use crate::reuse::{ReusableBuffer, take_each};
 use crate::scenario::Scenario;
 use crate::world::World;
 use crate::world::decisions::slot::Slot;
@@ -12,11 +12,11 @@ use folkmoot_base::units::{BodyId, PartyId, Tick};
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct ElectedSeats {
     /// By body and seat; empty for bodies that are not elected.
-    served: Vec<Vec<u32>>,
+    consecutive_terms: Vec<Vec<u32>>,
     /// By body and seat: who may not stand in the coming election.
-    barred: Vec<Vec<bool>>,
-    next: Vec<Tick>,
-    order: Vec<usize>,
+    is_barred: Vec<Vec<bool>>,
+    next_election_at: Vec<Tick>,
+    winning_seats: Vec<usize>,
 }
 
 impl ElectedSeats {
@@ -24,71 +24,71 @@ impl ElectedSeats {
     pub fn restart(&mut self, scenario: &Scenario, n_seats: impl Fn(BodyId) -> u32) {
         let n_bodies = scenario.bodies.len();
         *self = ElectedSeats {
-            served: emptied_each(&mut self.served, n_bodies),
-            barred: emptied_each(&mut self.barred, n_bodies),
-            next: self.next.emptied(),
-            order: self.order.emptied(),
+            consecutive_terms: take_each(&mut self.consecutive_terms, n_bodies),
+            is_barred: take_each(&mut self.is_barred, n_bodies),
+            next_election_at: self.next_election_at.emptied(),
+            winning_seats: self.winning_seats.emptied(),
         };
         for (idx, body) in scenario.bodies.iter().enumerate() {
             let id = BodyId::at(idx);
             let seats = if body.elected.is_some() { n_seats(id) as usize } else { 0 };
-            self.served[idx].resize(seats, 0);
-            self.barred[idx].resize(seats, false);
-            self.next.push(if body.elected.is_some() { Tick(0) } else { Tick::NEVER });
+            self.consecutive_terms[idx].resize(seats, 0);
+            self.is_barred[idx].resize(seats, false);
+            self.next_election_at.push(if body.elected.is_some() { Tick(0) } else { Tick::NEVER });
         }
     }
 }
 
 impl<'s> World<'s> {
     /// The next body that elects today; `None` when all have.
-    pub(crate) fn next_election(&self) -> Option<BodyId> {
-        self.elected_seats.next.iter().position(|next| *next <= self.now).map(BodyId::at)
+    pub(crate) fn next_electing_body(&self) -> Option<BodyId> {
+        self.elected_seats.next_election_at.iter().position(|next| *next <= self.now).map(BodyId::at)
     }
 
     /// Whether the holder of a seat in an elected body may stand for it, or stand again.
-    pub(in crate::world) fn may_stand(&self, elected: &Election, body: BodyId, seat: usize, party: PartyId) -> bool {
-        let served = self.elected_seats.served[body.idx()][seat];
-        self.parties.active[party.idx()] && !self.elected_seats.barred[body.idx()][seat] && elected.may_stand(served)
+    pub(in crate::world) fn may_be_candidate(&self, elected: &Election, body: BodyId, seat: usize, party: PartyId) -> bool {
+        let served = self.elected_seats.consecutive_terms[body.idx()][seat];
+        self.parties.active[party.idx()] && !self.elected_seats.is_barred[body.idx()][seat] && elected.may_stand(served)
     }
 
     /// Those with the most votes take their seats until the next election.
     ///
     /// * `votes`: by chair of the body.
-    pub(crate) fn seat(&mut self, body: BodyId, votes: &[u64]) {
+    pub(crate) fn seat_winners(&mut self, body: BodyId, votes: &[u64]) {
         let elected = self.scenario.bodies[body.idx()].elected.as_ref().expect("only elected bodies elect");
         let World { elected_seats, seats, parties, events, now, .. } = self;
-        election::elect(votes, elected.seats, &mut elected_seats.order);
-        seats.fill(body, &elected_seats.order);
+        election::elect(votes, elected.seats, &mut elected_seats.winning_seats);
+        seats.fill_elected_seats(body, &elected_seats.winning_seats);
         let elected_to = |seat: &usize| seats.chairs(body).nth(*seat).expect("a chair has somebody to sit on it");
-        events.extend(elected_seats.order.iter().map(|seat| Event::Elected(elected_to(seat), body)));
-        for (seat, served) in elected_seats.served[body.idx()].iter_mut().enumerate() {
-            *served = if elected_seats.order.contains(&seat) { *served + 1 } else { 0 };
+        events.extend(elected_seats.winning_seats.iter().map(|seat| Event::Elected(elected_to(seat), body)));
+        for (seat, served) in elected_seats.consecutive_terms[body.idx()].iter_mut().enumerate() {
+            *served = if elected_seats.winning_seats.contains(&seat) { *served + 1 } else { 0 };
         }
-        elected_seats.barred[body.idx()].fill(false);
-        elected_seats.next[body.idx()] = *now + elected.term;
-        seats.lay_out(self.scenario, parties);
-        self.hand_over(self.now);
+        elected_seats.is_barred[body.idx()].fill(false);
+        elected_seats.next_election_at[body.idx()] = *now + elected.term;
+        seats.rebuild_stage_rows(self.scenario, parties);
+        self.hand_over_proposals(self.now);
     }
 
     /// What lies on the desk of an office that somebody else holds now goes to the successor: its stage opens again on this morning.
-    pub(in crate::world) fn hand_over(&mut self, morning: Tick) {
+    pub(in crate::world) fn hand_over_proposals(&mut self, morning: Tick) {
         for at in (0..self.open_proposals.open().len()).rev() {
             let slot = self.open_proposals.open()[at];
-            if !self.stage_state(slot).live || !self.has_changed_hands(slot) {
+            if !self.stage_state(slot).live || !self.has_decider_changed(slot) {
                 continue;
             }
-            self.close_books(slot, morning);
-            self.settle_loners(slot);
+            self.stop_proposal_reading(slot, morning);
+            self.save_reading_progress(slot);
             let state = &mut self.states[slot.idx()];
             state.stage_state.live = false;
             let (proposal, stage) = (state.proposal, state.stage_state.stage);
             // In front of all that waits for the same office.
-            self.queues.rejoin_in_front(proposal, stage, morning);
+            self.stage_queues.rejoin_in_front(proposal, stage, morning);
         }
     }
 
     /// Whether one decides alone in an open stage, and that is no longer whoever was asked.
-    fn has_changed_hands(&self, slot: Slot) -> bool {
+    fn has_decider_changed(&self, slot: Slot) -> bool {
         let (stage, state) = (self.stage(slot), &self.states[slot.idx()]);
         let is_drawn = self.scenario.panel(stage, state.round).is_some();
         let asked_another = || {
@@ -99,7 +99,7 @@ impl<'s> World<'s> {
     }
 
     /// A body whose electors are asked today whether they want another; `None` if this one's are not.
-    pub(crate) fn asks_for_recall(&self, body: usize) -> Option<(BodyId, &'s Election)> {
+    pub(crate) fn due_recall_vote(&self, body: usize) -> Option<(BodyId, &'s Election)> {
         let elected = self.scenario.bodies[body].elected.as_ref()?;
         let recall = elected.recall?;
         let asks = self.now.0 > 0 && self.now.0.is_multiple_of(recall.every.0.max(1));
@@ -107,14 +107,14 @@ impl<'s> World<'s> {
     }
 
     /// If as many want it as it takes, the holders of a body go, and may not stand in the election that follows at once.
-    pub(crate) fn recall(&mut self, body: BodyId, elected: &Election, unhappy: u64) {
+    pub(crate) fn resolve_recall_vote(&mut self, body: BodyId, elected: &Election, unhappy: u64) {
         let World { elected_seats, seats, parties, events, now, .. } = self;
         let electors = seats.members(elected.by).filter(|party| parties.active[party.idx()]).count() as u64;
         if elected.recall.is_some_and(|recall| recall.is_wanted_by(unhappy, electors)) {
-            for (seat, barred) in elected_seats.barred[body.idx()].iter_mut().enumerate() {
+            for (seat, barred) in elected_seats.is_barred[body.idx()].iter_mut().enumerate() {
                 *barred = seats.is_held(body, u32::try_from(seat).expect("seats are counted in u32"));
             }
-            elected_seats.next[body.idx()] = *now;
+            elected_seats.next_election_at[body.idx()] = *now;
             events.push(Event::Recalled(body));
         }
     }

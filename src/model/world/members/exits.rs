@@ -4,14 +4,14 @@ use crate::event::{Event, Reason};
 use crate::reuse::reusable;
 use crate::scenario::Group;
 use crate::world::World;
-use crate::world::attention::readers::Marks;
+use crate::world::attention::readers::Flags;
 use folkmoot_base::rules::exit::{self, Takes};
 use folkmoot_base::rules::fork::Fork;
 use folkmoot_base::units::{BodyId, Money, PartyId, Tick, Ticks};
 
 /// A notice that has not run out.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::world) struct Notice {
+pub(in crate::world) struct ExitNotice {
     /// Who gave it.
     pub party: PartyId,
     /// When it runs out.
@@ -27,46 +27,46 @@ pub(in crate::world) struct Notice {
 /// Who is on the way out.
 #[derive(Default)]
 pub(in crate::world) struct Exits {
-    notices: Vec<Notice>,
+    notices: Vec<ExitNotice>,
     /// No notice runs out before this day.
-    due: Tick,
-    fork_closes: Option<Tick>,
-    n_gone: usize,
+    earliest_expiry: Tick,
+    fork_closes_at: Option<Tick>,
+    n_exited: usize,
     /// Those who are paid together, and what each gets. Kept for their buffers.
-    going: Vec<Notice>,
+    leaving_today: Vec<ExitNotice>,
     claims: Vec<Money>,
 }
 
-reusable!(Exits: notices, going, claims);
+reusable!(Exits: notices, leaving_today, claims);
 
 impl Exits {
     /// Notices that have not run out, in the order in which they were given.
-    pub fn notices(&self) -> &[Notice] {
+    pub fn notices(&self) -> &[ExitNotice] {
         &self.notices
     }
 
     /// Whether a fork is under way.
     pub fn is_forking(&self) -> bool {
-        self.fork_closes.is_some()
+        self.fork_closes_at.is_some()
     }
 
     /// Parties that have left.
     pub fn n_gone(&self) -> usize {
-        self.n_gone
+        self.n_exited
     }
 
     /// Whether a notice runs out today. They are looked at only when one may: it can have been taken back since.
-    fn is_due(&mut self, now: Tick) -> bool {
-        if self.due <= now {
-            self.due = self.notices.iter().map(|notice| notice.leaves).min().unwrap_or(Tick::NEVER);
+    fn is_any_notice_due(&mut self, now: Tick) -> bool {
+        if self.earliest_expiry <= now {
+            self.earliest_expiry = self.notices.iter().map(|notice| notice.leaves).min().unwrap_or(Tick::NEVER);
         }
-        self.due <= now
+        self.earliest_expiry <= now
     }
 }
 
 impl World<'_> {
     /// Pays in the tranches that are due. Funders below their renewal threshold keep theirs, and so does whoever is on its way out.
-    pub(crate) fn pay_tranches(&mut self) {
+    pub(crate) fn pay_in_due_tranches(&mut self) {
         let scenario = self.scenario;
         // By group, the number of the instalment that is due this morning, and how many there are.
         let instalment = |group: &Group| {
@@ -82,7 +82,7 @@ impl World<'_> {
             let group = &scenario.groups[self.parties.group[funder.party.idx()].idx()];
             let Some((number, count)) = instalment(group).filter(|_| self.parties.active[funder.party.idx()]) else { continue };
             let is_leaving = self.parties.on_notice[funder.party.idx()];
-            if number > 0 && (is_leaving || self.mood(funder.party).level() < group.renewal) {
+            if number > 0 && (is_leaving || self.satisfaction_terms(funder.party).level() < group.renewal) {
                 self.events.push(Event::Skipped(funder.party));
                 continue;
             }
@@ -93,17 +93,17 @@ impl World<'_> {
     }
 
     /// The funder's row of a party.
-    pub(in crate::world) fn funder_of(&self, party: PartyId) -> Option<usize> {
+    pub(in crate::world) fn funder_index(&self, party: PartyId) -> Option<usize> {
         self.treasury.funders().binary_search_by_key(&party, |funder| funder.party).ok()
     }
 
     /// What a party has paid in so far.
     fn paid_in_by(&self, party: PartyId) -> Money {
-        self.funder_of(party).map_or(Money(0), |funder| self.treasury.funders()[funder].paid_in)
+        self.funder_index(party).map_or(Money(0), |funder| self.treasury.funders()[funder].paid_in)
     }
 
     /// What a funder may claim, before any shortage.
-    pub(in crate::world) fn claim(&self, funder: usize) -> Money {
+    pub(in crate::world) fn exit_claim(&self, funder: usize) -> Money {
         let right = &self.scenario.organisation.exit;
         let whole = match right.takes {
             Takes::OwnUncommitted => self.treasury.own_uncommitted(funder),
@@ -115,77 +115,77 @@ impl World<'_> {
     }
 
     /// The notice that a party has given.
-    pub(in crate::world) fn notice_of(&self, party: PartyId) -> Option<&Notice> {
+    pub(in crate::world) fn exit_notice_of(&self, party: PartyId) -> Option<&ExitNotice> {
         self.parties.on_notice[party.idx()].then(|| self.exits.notices.iter().find(|notice| notice.party == party)).flatten()
     }
 
     /// A party gives notice, or takes it back.
-    pub(in crate::world) fn change_notice(&mut self, party: PartyId) {
+    pub(in crate::world) fn toggle_exit_notice(&mut self, party: PartyId) {
         let right = &self.scenario.organisation.exit;
         if std::mem::take(&mut self.parties.on_notice[party.idx()]) {
             self.exits.notices.retain(|notice| notice.party != party);
             self.events.push(Event::TookBack(party));
         } else {
-            let reason = self.mood(party).reason();
+            let reason = self.satisfaction_terms(party).reason();
             let alone = Some(self.now + right.notice.length).filter(|_| right.fork.is_none());
-            let leaves = alone.or(self.exits.fork_closes).unwrap_or(Tick::NEVER);
-            self.give_notice(Notice { party, leaves, reason, bound: self.exits.fork_closes.is_some(), set_aside: None });
+            let leaves = alone.or(self.exits.fork_closes_at).unwrap_or(Tick::NEVER);
+            self.give_notice(ExitNotice { party, leaves, reason, bound: self.exits.fork_closes_at.is_some(), set_aside: None });
         }
         self.sentiment.stir();
     }
 
     /// A party that protested gives notice that cannot be taken back, in place of any other.
-    pub(in crate::world) fn bind_to_leave(&mut self, party: PartyId, leaves: Tick) {
+    pub(in crate::world) fn give_binding_notice(&mut self, party: PartyId, leaves: Tick) {
         if self.parties.on_notice[party.idx()] {
             self.exits.notices.retain(|notice| notice.party != party);
         }
-        self.give_notice(Notice { party, leaves, reason: Reason::Estranged, bound: true, set_aside: None });
+        self.give_notice(ExitNotice { party, leaves, reason: Reason::Estranged, bound: true, set_aside: None });
     }
 
     /// Takes down a notice.
-    fn give_notice(&mut self, notice: Notice) {
+    fn give_notice(&mut self, notice: ExitNotice) {
         self.parties.on_notice[notice.party.idx()] = true;
         self.exits.notices.push(notice);
-        self.exits.due = self.exits.due.min(notice.leaves);
+        self.exits.earliest_expiry = self.exits.earliest_expiry.min(notice.leaves);
         self.events.push(Event::GaveNotice(notice.party, notice.reason));
     }
 
     /// Those whose notice has run out leave. All of one day are paid together.
-    pub(crate) fn let_go(&mut self) {
-        if !self.exits.is_due(self.now) {
+    pub(crate) fn process_due_exits(&mut self) {
+        if !self.exits.is_any_notice_due(self.now) {
             return;
         }
         let now = self.now;
-        self.exits.going.clear();
-        self.exits.going.extend(self.exits.notices.iter().filter(|notice| notice.leaves <= now));
-        self.settle_claims();
-        self.exits.fork_closes = self.exits.fork_closes.filter(|closes| *closes > now);
+        self.exits.leaving_today.clear();
+        self.exits.leaving_today.extend(self.exits.notices.iter().filter(|notice| notice.leaves <= now));
+        self.settle_exit_claims();
+        self.exits.fork_closes_at = self.exits.fork_closes_at.filter(|closes| *closes > now);
         self.exits.notices.retain(|notice| notice.leaves > now);
-        for at in 0..self.exits.going.len() {
-            let Notice { party, reason, set_aside, .. } = self.exits.going[at];
+        for at in 0..self.exits.leaving_today.len() {
+            let ExitNotice { party, reason, set_aside, .. } = self.exits.leaving_today[at];
             if set_aside.is_none() {
-                self.pay_out(party, self.exits.claims[at]);
+                self.pay_leaver(party, self.exits.claims[at]);
             }
-            self.leave(party, set_aside.unwrap_or(self.exits.claims[at]), reason);
+            self.remove_member(party, set_aside.unwrap_or(self.exits.claims[at]), reason);
         }
-        self.close_ranks();
+        self.update_after_exits();
     }
 
     /// Somebody has left: votes are counted without them, and their offices go to others.
-    fn close_ranks(&mut self) {
-        self.recount();
-        self.seats.lay_out(self.scenario, &self.parties);
-        self.hand_over(self.now + Ticks(1));
+    fn update_after_exits(&mut self) {
+        self.recount_delegated_votes();
+        self.seats.rebuild_stage_rows(self.scenario, &self.parties);
+        self.hand_over_proposals(self.now + Ticks(1));
         self.sentiment.stir();
     }
 
     /// What those who go are paid from the money that is free now, one after the other; nothing to those for whom it has been set aside.
-    fn settle_claims(&mut self) {
+    fn settle_exit_claims(&mut self) {
         self.exits.claims.clear();
-        for at in 0..self.exits.going.len() {
-            let Notice { party, set_aside, .. } = self.exits.going[at];
-            let funder = self.funder_of(party).filter(|_| set_aside.is_none());
-            let claim = funder.map_or(Money(0), |funder| self.claim(funder));
+        for at in 0..self.exits.leaving_today.len() {
+            let ExitNotice { party, set_aside, .. } = self.exits.leaving_today[at];
+            let funder = self.funder_index(party).filter(|_| set_aside.is_none());
+            let claim = funder.map_or(Money(0), |funder| self.exit_claim(funder));
             self.exits.claims.push(claim);
         }
         exit::settle(self.scenario.organisation.exit.paid, self.treasury.free(), &mut self.exits.claims);
@@ -193,22 +193,22 @@ impl World<'_> {
 
     /// Sets money aside, today, for everybody whose notice can no longer be taken back: what is carried out while they wait for it cannot
     /// take it any more.
-    pub(in crate::world) fn set_aside(&mut self) {
-        let waits = |notice: &Notice| notice.bound && notice.set_aside.is_none();
-        self.exits.going.clear();
-        self.exits.going.extend(self.exits.notices.iter().filter(|notice| waits(notice)));
-        self.settle_claims();
+    pub(in crate::world) fn reserve_exit_payouts(&mut self) {
+        let waits = |notice: &ExitNotice| notice.bound && notice.set_aside.is_none();
+        self.exits.leaving_today.clear();
+        self.exits.leaving_today.extend(self.exits.notices.iter().filter(|notice| waits(notice)));
+        self.settle_exit_claims();
         for (notice, claim) in self.exits.notices.iter_mut().filter(|notice| waits(notice)).zip(&self.exits.claims) {
             notice.set_aside = Some(*claim);
         }
-        for at in 0..self.exits.going.len() {
-            self.pay_out(self.exits.going[at].party, self.exits.claims[at]);
+        for at in 0..self.exits.leaving_today.len() {
+            self.pay_leaver(self.exits.leaving_today[at].party, self.exits.claims[at]);
         }
     }
 
     /// Money leaves the pool for a party that goes.
-    fn pay_out(&mut self, party: PartyId, paid: Money) {
-        if let Some(funder) = self.funder_of(party) {
+    fn pay_leaver(&mut self, party: PartyId, paid: Money) {
+        if let Some(funder) = self.funder_index(party) {
             self.treasury.pay_out(funder, paid);
         }
     }
@@ -218,21 +218,21 @@ impl World<'_> {
     ///
     /// # Source
     /// Moloch v2's guild kick: shares become loot, which has no vote and is paid out pro rata.
-    pub(in crate::world) fn expel(&mut self, body: BodyId, proposer: PartyId) {
+    pub(in crate::world) fn expel_farthest_member(&mut self, body: BodyId, proposer: PartyId) {
         let there = |party: &PartyId| self.parties.active[party.idx()] && *party != proposer;
         let off = |party: &PartyId| self.parties.off_course[party.idx()];
         let farthest = |one: PartyId, other: PartyId| if off(&other) > off(&one) { other } else { one };
         let Some(party) = self.seats.members(body).filter(there).reduce(farthest) else { return };
-        let paid = self.funder_of(party).map_or(Money(0), |funder| self.treasury.pro_rata(funder));
+        let paid = self.funder_index(party).map_or(Money(0), |funder| self.treasury.pro_rata(funder));
         self.exits.notices.retain(|notice| notice.party != party);
-        self.pay_out(party, paid);
-        self.leave(party, paid, Reason::Expelled);
-        self.close_ranks();
+        self.pay_leaver(party, paid);
+        self.remove_member(party, paid, Reason::Expelled);
+        self.update_after_exits();
     }
 
-    fn leave(&mut self, party: PartyId, paid: Money, reason: Reason) {
+    fn remove_member(&mut self, party: PartyId, paid: Money, reason: Reason) {
         self.parties.active[party.idx()] = false;
-        self.exits.n_gone += 1;
+        self.exits.n_exited += 1;
         self.sentiment.note_departure(party, self.paid_in_by(party).0 as f64 / self.treasury.paid_in().0.max(1) as f64);
         let World { open_proposals, states, reading_queue, parties, .. } = self;
         for slot in open_proposals.open() {
@@ -248,7 +248,7 @@ impl World<'_> {
     }
 
     /// Whether anything happened since parties last thought about leaving, and they may act on it today.
-    pub(crate) fn asks_about_leaving(&mut self) -> bool {
+    pub(crate) fn should_consider_exits(&mut self) -> bool {
         let right = &self.scenario.organisation.exit;
         let asks = !self.sentiment.is_calm()
             && (right.takes_notice(self.now) || right.notice.retractable && !self.exits.notices.is_empty());
@@ -259,13 +259,13 @@ impl World<'_> {
     }
 
     /// Whether a party voted for something that is not decided yet.
-    pub(in crate::world) fn has_approved(&self, party: PartyId) -> bool {
-        self.open_proposals.open().iter().any(|slot| self.states[slot.idx()].readers.has(party, Marks::APPROVED))
+    pub(in crate::world) fn has_pending_approval(&self, party: PartyId) -> bool {
+        self.open_proposals.open().iter().any(|slot| self.states[slot.idx()].readers.has(party, Flags::APPROVED))
     }
 
     /// Once more money wants to leave than it takes, all who gave notice leave together, and whoever joins them in time.
     pub(crate) fn open_fork(&mut self) {
-        let Some(fork) = self.scenario.organisation.exit.fork.filter(|_| self.exits.fork_closes.is_none()) else { return };
+        let Some(fork) = self.scenario.organisation.exit.fork.filter(|_| self.exits.fork_closes_at.is_none()) else { return };
         let there = self.treasury.funders().iter().filter(|funder| self.parties.active[funder.party.idx()]);
         let all: Money = there.map(|funder| funder.paid_in).sum();
         let going: Money =
@@ -274,8 +274,8 @@ impl World<'_> {
             .executable()
         {
             let closes = self.now + fork.window;
-            self.exits.fork_closes = Some(closes);
-            self.exits.due = self.exits.due.min(closes);
+            self.exits.fork_closes_at = Some(closes);
+            self.exits.earliest_expiry = self.exits.earliest_expiry.min(closes);
             for notice in self.exits.notices.iter_mut().filter(|notice| !notice.bound) {
                 (notice.leaves, notice.bound) = (closes, true);
             }

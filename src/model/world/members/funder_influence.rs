@@ -16,22 +16,22 @@ struct FunderPull {
     /// Share of the wish that is not their own, 0 to 1.
     weight: f64,
     /// Sum of the funders' ideal points, each times its share.
-    pull: Point,
+    ideal_sum: Point,
 }
 
 /// The hold that funders have on those who lead.
 #[derive(Default)]
 pub(in crate::world) struct FunderInfluence {
-    lean: FunderPull,
-    dependency: Vec<f64>,
+    bias: FunderPull,
+    dependency_by_funder: Vec<f64>,
 }
 
-reusable!(FunderInfluence: dependency);
+reusable!(FunderInfluence: dependency_by_funder);
 
 impl FunderInfluence {
     /// A point as it looks to somebody who leans.
     pub fn bend(&self, point: &Point) -> Point {
-        std::array::from_fn(|axis| (1.0 - self.lean.weight) * point[axis] + self.lean.pull[axis])
+        std::array::from_fn(|axis| (1.0 - self.bias.weight) * point[axis] + self.bias.ideal_sum[axis])
     }
 }
 
@@ -39,21 +39,21 @@ impl World<'_> {
     /// How much would be lost if a funder left, by row of [`crate::world::Treasury::funders`], 0 to 1: on every day where somebody leans towards
     /// funders, else on reporting dates.
     pub fn dependency(&self) -> &[f64] {
-        &self.funder_influence.dependency
+        &self.funder_influence.dependency_by_funder
     }
 
     /// Takes stock of who depends on whom this morning.
-    pub(crate) fn weigh_leverage(&mut self) {
+    pub(crate) fn update_funder_influence(&mut self) {
         let scenario = self.scenario;
         let law = &scenario.organisation.leverage;
-        self.funder_influence.lean = FunderPull::default();
+        self.funder_influence.bias = FunderPull::default();
         // Who leans is moved every day; nobody else asks but metrics, at reporting dates.
         let leans = law.deference.num > 0 && scenario.bodies.iter().any(|body| body.kind == BodyKind::TopLevelCell);
         let reported = (self.now.0 + 1).is_multiple_of(scenario.report_every.0.max(1)) || self.now.0 + 1 >= scenario.horizon.0;
         if !leans && !reported {
             return;
         }
-        let mut dependency = std::mem::take(&mut self.funder_influence.dependency);
+        let mut dependency = std::mem::take(&mut self.funder_influence.dependency_by_funder);
         dependency.clear();
         dependency.extend((0..self.treasury.funders().len()).map(|funder| self.promised_funding(funder).major()));
         let days = scenario.clock.days(self.now.since(Tick(0)));
@@ -61,21 +61,21 @@ impl World<'_> {
         let coming = self.treasury.at_hand().major() + dependency.iter().sum::<f64>();
         let planned = coming.min(daily * law.horizon.in_days());
         for (funder, withheld) in dependency.iter_mut().enumerate() {
-            *withheld += self.would_take(funder).major();
+            *withheld += self.payout_if_leaving(funder).major();
             *withheld = if planned > 0.0 { (1.0 - (coming - *withheld) / planned).clamp(0.0, 1.0) } else { 0.0 };
         }
-        self.funder_influence.dependency = dependency;
+        self.funder_influence.dependency_by_funder = dependency;
         if !leans {
             return;
         }
         let deference = law.deference.value();
-        let total: f64 = self.funder_influence.dependency.iter().sum::<f64>() * deference;
+        let total: f64 = self.funder_influence.dependency_by_funder.iter().sum::<f64>() * deference;
         let scale = if total > 1.0 { deference / total } else { deference };
-        for (funder, dependency) in self.treasury.funders().iter().zip(&self.funder_influence.dependency) {
+        for (funder, dependency) in self.treasury.funders().iter().zip(&self.funder_influence.dependency_by_funder) {
             let share = scale * dependency;
-            let ideal = self.ideals.of(funder.party);
-            self.funder_influence.lean.weight += share;
-            self.funder_influence.lean.pull.iter_mut().zip(ideal).for_each(|(pull, axis)| *pull += share * axis);
+            let ideal = self.ideal_points.of(funder.party);
+            self.funder_influence.bias.weight += share;
+            self.funder_influence.bias.ideal_sum.iter_mut().zip(ideal).for_each(|(pull, axis)| *pull += share * axis);
         }
     }
 
@@ -98,13 +98,13 @@ impl World<'_> {
     }
 
     /// What a funder would be paid if it left today: nothing while nobody may.
-    fn would_take(&self, funder: usize) -> Money {
+    fn payout_if_leaving(&self, funder: usize) -> Money {
         let right = &self.scenario.organisation.exit;
         let is_there = self.parties.active[self.treasury.funders()[funder].party.idx()];
         if !is_there || self.now.0 < right.lock_up.0 {
             return Money(0);
         }
-        let mut claims = [self.claim(funder)];
+        let mut claims = [self.exit_claim(funder)];
         exit::settle(right.paid, self.treasury.free(), &mut claims);
         claims[0]
     }

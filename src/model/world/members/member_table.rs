@@ -42,7 +42,7 @@ columns! {
 
 impl Parties {
     /// The insiders who are there, or all others who are.
-    pub(in crate::world) fn side(&self, insiders: bool) -> impl Iterator<Item = usize> {
+    pub(in crate::world) fn on_side(&self, insiders: bool) -> impl Iterator<Item = usize> {
         (0..self.active.len()).filter(move |p| self.active[*p] && self.bought[*p] == insiders)
     }
 
@@ -50,25 +50,25 @@ impl Parties {
     ///
     /// * `per_hundredth`: units of weight in a hundredth of money.
     #[inline]
-    pub(in crate::world) fn holding(&self, p: usize, per_hundredth: u64) -> Holding {
+    pub(in crate::world) fn holdings(&self, p: usize, per_hundredth: u64) -> Holding {
         let contribution = Weight(self.pledge[p].0 * per_hundredth);
         Holding { contribution, tokens: self.tokens[p], reputation: self.reputation.get(p).copied().unwrap_or_default() }
     }
 
     /// Money of a party's own that it may stake.
-    pub(in crate::world) fn purse_of(&self, party: PartyId) -> Money {
+    pub(in crate::world) fn balance_of(&self, party: PartyId) -> Money {
         self.purse.get(party.idx()).copied().unwrap_or_default()
     }
 
     /// Puts money into a party's purse.
-    pub(in crate::world) fn fill_purse(&mut self, party: PartyId, amount: Money) {
+    pub(in crate::world) fn credit_balance(&mut self, party: PartyId, amount: Money) {
         if amount > Money(0) {
             self.purse[party.idx()] += amount;
         }
     }
 
     /// Takes money out of a party's purse, which must hold it.
-    pub(in crate::world) fn take_from_purse(&mut self, party: PartyId, amount: Money) {
+    pub(in crate::world) fn debit_balance(&mut self, party: PartyId, amount: Money) {
         if amount > Money(0) {
             self.purse[party.idx()] -= amount;
         }

@@ -39,8 +39,8 @@ impl World<'_> {
         if machine.state() == State::RageQuit {
             self.protest_state.rage_quit_ends = self.now + protest.rage_quit;
             let delay = machine.withdraw_delay().and_then(|delay| u32::try_from(delay).ok()).map_or(Ticks(u32::MAX), Ticks);
-            self.send_off(delay);
-            self.set_aside();
+            self.start_protester_exits(delay);
+            self.reserve_exit_payouts();
         }
     }
 
@@ -49,34 +49,34 @@ impl World<'_> {
         let World { parties, seats, .. } = self;
         let members = || seats.members(protest.body).map(PartyId::idx).filter(|p| parties.active[*p]);
         let mut all = Totals::default();
-        members().for_each(|p| all.add(&parties.holding(p, per_hundredth)));
-        let weight = |p: usize| protest.weighting.uncapped(&parties.holding(p, per_hundredth), &all);
+        members().for_each(|p| all.add(&parties.holdings(p, per_hundredth)));
+        let weight = |p: usize| protest.weighting.uncapped(&parties.holdings(p, per_hundredth), &all);
         let whole: Weight = members().map(weight).sum();
         let part: Weight = members().filter(|p| parties.protests[*p]).map(weight).sum();
         Ratio::new(part.0, whole.0).map_or(0, |share| share.floor_of(WHOLE))
     }
 
     /// Everybody who protests gives notice that cannot be taken back.
-    fn send_off(&mut self, delay: Ticks) {
+    fn start_protester_exits(&mut self, delay: Ticks) {
         for p in 0..self.parties.protests.len() {
             if std::mem::take(&mut self.parties.protests[p]) {
-                self.bind_to_leave(PartyId::at(p), self.now + delay);
+                self.give_binding_notice(PartyId::at(p), self.now + delay);
             }
         }
     }
 
     /// Whether a protest, or a fork that is under way, holds back what was submitted then.
-    pub(in crate::world) fn is_held(&self, submitted: Tick) -> bool {
+    pub(in crate::world) fn is_submission_on_hold(&self, submitted: Tick) -> bool {
         self.exits.is_forking() || self.protest_state.machine.is_some_and(|machine| !machine.may_schedule(submitted.0.into()))
     }
 
     /// Whether anything may be brought forward now.
-    pub(crate) fn takes_proposals(&self) -> bool {
+    pub(crate) fn accepts_submissions(&self) -> bool {
         !self.exits.is_forking() && self.protest_state.machine.is_none_or(|machine| machine.may_submit())
     }
 
     /// Whether anything happened since parties last thought about protesting.
-    pub(crate) fn asks_about_protest(&self) -> bool {
+    pub(crate) fn should_consider_protest(&self) -> bool {
         self.protest_state.machine.is_some() && !self.sentiment.is_calm()
     }
 }

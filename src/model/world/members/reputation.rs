@@ -8,17 +8,17 @@ use folkmoot_base::units::{CellId, Money, ProposalId, Weight};
 
 impl World<'_> {
     /// What fades today.
-    pub(crate) fn fade_reputation(&mut self) {
+    pub(crate) fn decay_reputation(&mut self) {
         let Some(rule) = self.scenario.organisation.reputation else { return };
         if self.now.0 == 0 || !self.now.0.is_multiple_of(rule.every.0.max(1)) {
             return;
         }
         self.parties.reputation.iter_mut().for_each(|points| *points = rule.faded(*points));
-        self.seats.lay_out(self.scenario, &self.parties);
+        self.seats.rebuild_stage_rows(self.scenario, &self.parties);
     }
 
     /// The work on a proposal is done: whoever did it is thought more of.
-    pub(in crate::world) fn earn_reputation(&mut self, proposal: ProposalId, cell: CellId) {
+    pub(in crate::world) fn award_reputation(&mut self, proposal: ProposalId, cell: CellId) {
         let scenario = self.scenario;
         let Some(rule) = scenario.organisation.reputation else { return };
         let reference = Money((scenario.value.size_one() * Money::MAJOR as f64) as u64);
@@ -34,7 +34,7 @@ impl World<'_> {
                 }
             }
         }
-        self.seats.lay_out(scenario, &self.parties);
+        self.seats.rebuild_stage_rows(scenario, &self.parties);
     }
 }
 

@@ -13,7 +13,7 @@ use std::ops::Range;
 
 /// The parts of `F = S - w_d |y - x|^2 - chi L - phi l`.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(in crate::world) struct Mood {
+pub(in crate::world) struct Satisfaction {
     /// Satisfaction.
     pub satisfaction: f64,
     /// What the standing distance takes off.
@@ -24,7 +24,7 @@ pub(in crate::world) struct Mood {
     pub waiting: f64,
 }
 
-impl Mood {
+impl Satisfaction {
     /// The level that is compared with a threshold.
     pub fn level(&self) -> f64 {
         self.satisfaction - self.distance - self.contagion - self.waiting
@@ -44,13 +44,13 @@ impl Mood {
 
 /// Somebody who objected to a proposal that is not completed yet.
 #[derive(Clone, Copy, Debug)]
-struct Voice {
+struct Objector {
     proposal: ProposalId,
     party: PartyId,
 }
 
 /// What members of a group gain from anything that a source brings forward, beyond the purpose, units of merit.
-pub(in crate::world) fn own_benefit(scenario: &Scenario, id: GroupId, source: SourceId) -> f64 {
+pub(in crate::world) fn private_benefit(scenario: &Scenario, id: GroupId, source: SourceId) -> f64 {
     let group = &scenario.groups[id.idx()];
     let body = scenario.sources[source.idx()].body;
     let gains = group.benefits_from == BenefitsFrom::Everything || scenario.bodies[body.idx()].groups.contains(&id);
@@ -60,54 +60,54 @@ pub(in crate::world) fn own_benefit(scenario: &Scenario, id: GroupId, source: So
 /// What is in the air, beyond each party's own satisfaction.
 #[derive(Default)]
 pub(in crate::world) struct Sentiment {
-    trust: Vec<f64>,
+    expected_merit_by_group: Vec<f64>,
     /// Share of the money whose funders have left, as far as that is remembered.
-    contagion: f64,
-    calm: bool,
-    voices: Vec<Voice>,
+    exit_contagion: f64,
+    is_unchanged: bool,
+    objectors: Vec<Objector>,
 }
 
 impl Sentiment {
     /// Nothing has happened, and nobody has thought about leaving yet.
     pub fn restart(&mut self, trust: impl Iterator<Item = f64>) {
-        *self = emptied!(self as Sentiment: trust, voices);
-        self.trust.extend(trust);
+        *self = emptied!(self as Sentiment: expected_merit_by_group, objectors);
+        self.expected_merit_by_group.extend(trust);
     }
 
     /// By group, the merit that its members expect of any proposal.
     pub fn trust(&self) -> &[f64] {
-        &self.trust
+        &self.expected_merit_by_group
     }
 
     /// Whether nothing has happened since parties last thought about leaving: then nobody need be asked.
     pub fn is_calm(&self) -> bool {
-        self.calm
+        self.is_unchanged
     }
 
     /// Something has happened that may change somebody's mind.
     pub fn stir(&mut self) {
-        self.calm = false;
+        self.is_unchanged = false;
     }
 
     /// Everybody has thought about it.
     pub fn calm_down(&mut self) {
-        self.calm = true;
+        self.is_unchanged = true;
     }
 
     /// A party will resent it if this is carried out.
     pub fn note_objection(&mut self, party: PartyId, proposal: ProposalId) {
-        self.voices.push(Voice { proposal, party });
+        self.objectors.push(Objector { proposal, party });
     }
 
     /// Objections to a proposal were heard; nothing is left to resent.
     pub fn forget_objections(&mut self, proposal: ProposalId) {
-        self.voices.retain(|voice| voice.proposal != proposal);
+        self.objectors.retain(|voice| voice.proposal != proposal);
     }
 
     /// A party has left that paid in this share of all money, 0 to 1.
     pub fn note_departure(&mut self, party: PartyId, share: f64) {
-        self.contagion += share;
-        self.voices.retain(|voice| voice.party != party);
+        self.exit_contagion += share;
+        self.objectors.retain(|voice| voice.party != party);
     }
 }
 
@@ -115,7 +115,7 @@ impl World<'_> {
     /// Everybody takes in a completed piece of work: `S += omega (u + heard - delay - S)`.
     ///
     /// The gain is that of the step from where the course would be without it; diverted money does not show yet.
-    pub(in crate::world) fn take_in_completion(&mut self, proposal: ProposalId) {
+    pub(in crate::world) fn update_satisfaction(&mut self, proposal: ProposalId) {
         let scenario = self.scenario;
         let at = proposal.idx();
         let feelings = &scenario.organisation.feelings;
@@ -124,11 +124,11 @@ impl World<'_> {
         let days = scenario.clock.days(self.proposals.decided[at].since(self.proposals.submitted[at]));
         let shared = self.proposals.merit[at] - feelings.delay_per_day.0 * days;
         let source = self.proposals.source[at];
-        let World { parties, ideals, .. } = self;
+        let World { parties, ideal_points, .. } = self;
         for (id, group) in scenario.groups.iter().enumerate() {
-            let own = own_benefit(scenario, GroupId::at(id), source);
+            let own = private_benefit(scenario, GroupId::at(id), source);
             let (stake, omega, feared) = (group.stake, group.omega, group.rho * self.proposals.risk[at]);
-            ideals.distances(group.parties(), &before, |some, apart| {
+            ideal_points.visit_distances(group.parties(), &before, |some, apart| {
                 let places = apart.iter().zip(&parties.off_course[some.clone()]);
                 for (felt, (apart, off)) in parties.satisfaction[some].iter_mut().zip(places) {
                     let seen = shared + stake * (apart - off) + own - feared;
@@ -136,91 +136,91 @@ impl World<'_> {
                 }
             });
         }
-        for trust in &mut self.sentiment.trust {
+        for trust in &mut self.sentiment.expected_merit_by_group {
             *trust += scenario.value.trust_rate.value() * (self.proposals.delivered[at] - *trust);
         }
-        self.comfort_nobody(proposal);
+        self.penalize_overruling(proposal);
         self.sentiment.stir();
     }
 
     /// Those whose objection was overruled resent it.
-    fn comfort_nobody(&mut self, proposal: ProposalId) {
-        let World { sentiment: Sentiment { voices, .. }, parties, .. } = self;
-        for voice in voices.iter().filter(|voice| voice.proposal == proposal) {
+    fn penalize_overruling(&mut self, proposal: ProposalId) {
+        let World { sentiment: Sentiment { objectors, .. }, parties, .. } = self;
+        for voice in objectors.iter().filter(|voice| voice.proposal == proposal) {
             let p = voice.party.idx();
             let omega = self.scenario.groups[parties.group[p].idx()].omega;
             parties.satisfaction[p] += omega * self.scenario.organisation.feelings.overruled.0;
         }
-        voices.retain(|voice| voice.proposal != proposal);
+        objectors.retain(|voice| voice.proposal != proposal);
     }
 
     /// What a party feels now.
-    pub(in crate::world) fn mood(&self, party: PartyId) -> Mood {
-        let ahead = if self.waiting_weighs() { self.claimed_before(Some(party)) } else { Money(0) };
-        self.mood_behind(party, ahead)
+    pub(in crate::world) fn satisfaction_terms(&self, party: PartyId) -> Satisfaction {
+        let ahead = if self.does_exit_order_matter() { self.claims_ahead_of(Some(party)) } else { Money(0) };
+        self.satisfaction_in_queue(party, ahead)
     }
 
     /// The same for a party that stands behind others who claim this much.
-    fn mood_behind(&self, party: PartyId, ahead: Money) -> Mood {
+    fn satisfaction_in_queue(&self, party: PartyId, ahead: Money) -> Satisfaction {
         let p = party.idx();
         let feelings = &self.scenario.organisation.feelings;
-        Mood {
+        Satisfaction {
             satisfaction: self.parties.satisfaction[p],
             distance: feelings.distance.0 * self.parties.off_course[p],
-            contagion: feelings.contagion.0 * self.sentiment.contagion,
+            contagion: feelings.contagion.0 * self.sentiment.exit_contagion,
             waiting: if ahead > Money(0) { feelings.waiting.0 * self.loss_from_waiting(party, ahead) } else { 0.0 },
         }
     }
 
     /// Whether anybody minds waiting behind others, there are others to wait behind, and those in front are paid more.
-    fn waiting_weighs(&self) -> bool {
+    fn does_exit_order_matter(&self) -> bool {
         let is_ordered = !matches!(self.scenario.organisation.exit.takes, Takes::ProRata | Takes::Nothing);
         is_ordered && self.scenario.organisation.feelings.waiting.0 > 0.0 && !self.exits.notices().is_empty()
     }
 
-    /// How far consecutive parties are above the levels below which they leave: [`World::mood`] of all of them together.
-    pub(in crate::world) fn patience(&self, range: Range<usize>, patience: &mut [f64]) {
+    /// How far consecutive parties are above the levels below which they leave: [`World::satisfaction_terms`] of all of them together.
+    pub(in crate::world) fn fill_exit_margins(&self, range: Range<usize>, patience: &mut [f64]) {
         let Parties { satisfaction, off_course, exit_threshold, on_notice, .. } = &self.parties;
         let thresholds = &exit_threshold[range.clone()];
-        if self.waiting_weighs() {
-            let all = self.claimed_before(None);
+        if self.does_exit_order_matter() {
+            let all = self.claims_ahead_of(None);
             for ((patience, threshold), p) in patience.iter_mut().zip(thresholds).zip(range) {
                 let party = PartyId::at(p);
-                let ahead = if on_notice[p] { self.claimed_before(Some(party)) } else { all };
-                *patience = self.mood_behind(party, ahead).level() - threshold;
+                let ahead = if on_notice[p] { self.claims_ahead_of(Some(party)) } else { all };
+                *patience = self.satisfaction_in_queue(party, ahead).level() - threshold;
             }
             return;
         }
         let feelings = &self.scenario.organisation.feelings;
-        let (weight, contagion) = (feelings.distance.0, feelings.contagion.0 * self.sentiment.contagion);
+        let (weight, contagion) = (feelings.distance.0, feelings.contagion.0 * self.sentiment.exit_contagion);
         let columns = satisfaction[range.clone()].iter().zip(&off_course[range]).zip(thresholds);
         for (patience, ((felt, off), threshold)) in patience.iter_mut().zip(columns) {
-            *patience = Mood { satisfaction: *felt, distance: weight * off, contagion, waiting: 0.0 }.level() - threshold;
+            *patience = Satisfaction { satisfaction: *felt, distance: weight * off, contagion, waiting: 0.0 }.level() - threshold;
         }
     }
 
     /// What everybody may claim who gave notice before a party; of one that gave none, all who did.
-    fn claimed_before(&self, party: Option<PartyId>) -> Money {
+    fn claims_ahead_of(&self, party: Option<PartyId>) -> Money {
         let before = self.exits.notices().iter().take_while(|notice| Some(notice.party) != party);
-        before.filter_map(|notice| self.funder_of(notice.party)).map(|f| self.claim(f)).sum()
+        before.filter_map(|notice| self.funder_index(notice.party)).map(|f| self.exit_claim(f)).sum()
     }
 
     /// What a funder loses of its payment because others claim before it, 0 to 1. Whoever has given notice keeps its place: those behind it
     /// take nothing from it.
     fn loss_from_waiting(&self, party: PartyId, ahead: Money) -> f64 {
         let right = &self.scenario.organisation.exit;
-        let Some(own) = self.funder_of(party) else { return 0.0 };
-        exit::loss_from_waiting(right.paid, self.treasury.free(), ahead, self.claim(own)).map_or(0.0, Ratio::value)
+        let Some(own) = self.funder_index(party) else { return 0.0 };
+        exit::loss_from_waiting(right.paid, self.treasury.free(), ahead, self.exit_claim(own)).map_or(0.0, Ratio::value)
     }
 
     /// The memory of departures fades.
-    pub(crate) fn forget_departures(&mut self) {
-        if self.sentiment.contagion > 0.0 {
+    pub(crate) fn decay_exit_contagion(&mut self) {
+        if self.sentiment.exit_contagion > 0.0 {
             let days = self.scenario.clock.days_per_tick();
-            self.sentiment.contagion *= math::exp(-days / self.scenario.organisation.feelings.memory.in_days());
+            self.sentiment.exit_contagion *= math::exp(-days / self.scenario.organisation.feelings.memory.in_days());
             self.sentiment.stir();
-            if self.sentiment.contagion < 1e-6 {
-                self.sentiment.contagion = 0.0;
+            if self.sentiment.exit_contagion < 1e-6 {
+                self.sentiment.exit_contagion = 0.0;
             }
         }
     }

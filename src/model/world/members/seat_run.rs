@@ -23,7 +23,7 @@ impl SeatRun {
     }
 
     /// Its seats, each with its party.
-    pub(super) fn chairs(&self) -> impl Iterator<Item = (u32, usize)> + Clone + '_ {
+    pub(super) fn occupied(&self) -> impl Iterator<Item = (u32, usize)> + Clone + '_ {
         (self.seat..).zip(self.parties())
     }
 

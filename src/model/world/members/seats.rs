@@ -1,6 +1,6 @@
 //! Who sits in which body, and what each seat weighs in each stage.
 
-use crate::reuse::{Reuse, emptied_each};
+use crate::reuse::{ReusableBuffer, take_each};
 use crate::scenario::{Group, Scenario};
 use crate::world::Parties;
 use crate::world::members::seat_run::SeatRun;
@@ -19,9 +19,9 @@ pub struct StageRow {
     /// Seats of the body that take part.
     pub seats: u32,
     /// How they are weighed, and whether the first has the only say: rows of a body that agree in both are the same.
-    by: (Weighting, bool),
+    weighting_key: (Weighting, bool),
     /// Which weights are those of their holders.
-    table: usize,
+    weight_table_idx: usize,
     /// All seats with their weight.
     pub electorate: Side,
     /// The same, run by run.
@@ -31,20 +31,20 @@ pub struct StageRow {
 /// Bodies and stages.
 #[derive(Clone, Debug, Default)]
 pub struct Seats {
-    runs: Vec<Vec<SeatRun>>,
-    base: Vec<usize>,
-    rows: Vec<StageRow>,
+    seat_runs_by_body: Vec<Vec<SeatRun>>,
+    first_row_by_source: Vec<usize>,
+    stage_rows: Vec<StageRow>,
     snapshots: WeightSnapshots,
-    n_tables: usize,
+    n_weight_tables: usize,
     version: u64,
     /// By body and seat: whether it is empty; no entries where nobody is elected.
-    vacant: Vec<Vec<bool>>,
+    is_vacant: Vec<Vec<bool>>,
 }
 
 impl Seats {
     /// The runs of seats of a body.
     pub fn runs(&self, body: BodyId) -> &[SeatRun] {
-        &self.runs[body.idx()]
+        &self.seat_runs_by_body[body.idx()]
     }
 
     /// Number of seats of a body.
@@ -59,19 +59,19 @@ impl Seats {
 
     /// Whether a seat is held: all are, but for elected bodies.
     pub fn is_held(&self, body: BodyId, seat: u32) -> bool {
-        self.vacant.get(body.idx()).is_none_or(|vacant| vacant.get(seat as usize) != Some(&true))
+        self.is_vacant.get(body.idx()).is_none_or(|vacant| vacant.get(seat as usize) != Some(&true))
     }
 
     /// The members of a body in seat order.
     pub fn members(&self, body: BodyId) -> impl Iterator<Item = PartyId> + Clone + '_ {
-        let held = self.runs(body).iter().flat_map(SeatRun::chairs).filter(move |(seat, _)| self.is_held(body, *seat));
+        let held = self.runs(body).iter().flat_map(SeatRun::occupied).filter(move |(seat, _)| self.is_held(body, *seat));
         held.map(|(_, party)| PartyId::at(party))
     }
 
     /// Somebody holds these seats of an elected body, and nobody the others.
-    pub(in crate::world) fn fill(&mut self, body: BodyId, seats: &[usize]) {
+    pub(in crate::world) fn fill_elected_seats(&mut self, body: BodyId, seats: &[usize]) {
         let n_seats = self.n_seats(body) as usize;
-        let vacant = &mut self.vacant[body.idx()];
+        let vacant = &mut self.is_vacant[body.idx()];
         vacant.clear();
         vacant.resize(n_seats, true);
         seats.iter().for_each(|seat| vacant[*seat] = false);
@@ -82,24 +82,24 @@ impl Seats {
         let n_bodies = scenario.bodies.len();
         self.snapshots.forget();
         *self = Seats {
-            runs: emptied_each(&mut self.runs, n_bodies),
-            base: self.base.emptied(),
+            seat_runs_by_body: take_each(&mut self.seat_runs_by_body, n_bodies),
+            first_row_by_source: self.first_row_by_source.emptied(),
             // Laying out writes every field of a row.
-            rows: std::mem::take(&mut self.rows),
+            stage_rows: std::mem::take(&mut self.stage_rows),
             snapshots: std::mem::take(&mut self.snapshots),
-            vacant: emptied_each(&mut self.vacant, n_bodies),
+            is_vacant: take_each(&mut self.is_vacant, n_bodies),
             ..Seats::default()
         };
     }
 
     /// The row of a stage for a source.
     pub fn row_of(&self, source: SourceId, stage: StageId) -> usize {
-        self.base[source.idx()] + stage.idx()
+        self.first_row_by_source[source.idx()] + stage.idx()
     }
 
     /// A row.
     pub fn row(&self, row: usize) -> &StageRow {
-        &self.rows[row]
+        &self.stage_rows[row]
     }
 
     /// Those who hold a seat of a row, in seat order: their run, who they are, and what they weigh. Whoever takes no part weighs
@@ -107,16 +107,17 @@ impl Seats {
     ///
     /// * `active`: by party, whether it is still there.
     pub fn holders<'a>(&'a self, row: usize, active: &'a [bool]) -> impl Iterator<Item = (usize, PartyId, Weight)> + 'a {
-        let StageRow { body, seats, table, .. } = &self.rows[row];
-        let (table, roll) = (self.snapshots.get(*table), SeatRoll::of(&self.runs, &self.vacant, *body, active));
+        let StageRow { body, seats, weight_table_idx, .. } = &self.stage_rows[row];
+        let (weight_table_idx, roll) =
+            (self.snapshots.get(*weight_table_idx), BodySeats::for_body(&self.seat_runs_by_body, &self.is_vacant, *body, active));
         roll.seats().filter_map(move |(seat, run, holder)| {
-            holder.map(|party| (run, PartyId::at(party), if seat < *seats { table[party] } else { Weight(0) }))
+            holder.map(|party| (run, PartyId::at(party), if seat < *seats { weight_table_idx[party] } else { Weight(0) }))
         })
     }
 
     /// What parties weigh in a row, now; `None`: where nobody is asked.
     pub(in crate::world) fn weights(&self, row: Option<usize>) -> Arc<WeightTable> {
-        row.map_or_else(|| self.snapshots.nothing(), |row| Arc::clone(self.snapshots.get(self.rows[row].table)))
+        row.map_or_else(|| self.snapshots.nothing(), |row| Arc::clone(self.snapshots.get(self.stage_rows[row].weight_table_idx)))
     }
 
     /// Changes whenever anybody's weight may have changed.
@@ -126,14 +127,14 @@ impl Seats {
 
     /// Number of rows.
     pub fn n_rows(&self) -> usize {
-        self.rows.len()
+        self.stage_rows.len()
     }
 
     /// Lays out bodies and stages for the parties that are still there.
-    pub(in crate::world) fn lay_out(&mut self, scenario: &Scenario, parties: &Parties) {
+    pub(in crate::world) fn rebuild_stage_rows(&mut self, scenario: &Scenario, parties: &Parties) {
         self.version += 1;
-        self.runs.resize_with(scenario.bodies.len(), Vec::new);
-        for (runs, body) in self.runs.iter_mut().zip(&scenario.bodies) {
+        self.seat_runs_by_body.resize_with(scenario.bodies.len(), Vec::new);
+        for (runs, body) in self.seat_runs_by_body.iter_mut().zip(&scenario.bodies) {
             runs.clear();
             let mut seat = 0;
             for group in &body.groups {
@@ -142,57 +143,57 @@ impl Seats {
                 seat += len;
             }
         }
-        self.base.clear();
-        self.n_tables = 0;
+        self.first_row_by_source.clear();
+        self.n_weight_tables = 0;
         let mut used = 0;
         for source in &scenario.sources {
-            self.base.push(used);
+            self.first_row_by_source.push(used);
             for stage in &scenario.kinds[source.kind.idx()].route {
-                self.add_row(scenario, used, stage.decider.body(source.body), &stage.mechanism, parties);
+                self.add_stage_row(scenario, used, stage.decider.body(source.body), &stage.mechanism, parties);
                 used += 1;
             }
         }
-        self.rows.truncate(used);
+        self.stage_rows.truncate(used);
     }
 
-    fn add_row(&mut self, scenario: &Scenario, at: usize, body: Option<BodyId>, mechanism: &Mechanism, parties: &Parties) {
+    fn add_stage_row(&mut self, scenario: &Scenario, at: usize, body: Option<BodyId>, mechanism: &Mechanism, parties: &Parties) {
         let rules = body.map(|body| &scenario.bodies[body.idx()]);
         let (federation, drawn) = rules.map_or((None, false), |body| (body.federation.as_ref(), body.drawn.is_some()));
-        let by = (mechanism.weighting(), mechanism.is_alone() && !drawn);
-        if at == self.rows.len() {
+        let weighting_key = (mechanism.weighting(), mechanism.is_alone() && !drawn);
+        if at == self.stage_rows.len() {
             let (electorate, groups) = (Side::default(), Vec::new());
-            self.rows.push(StageRow { body, seats: 0, by, table: 0, electorate, groups });
+            self.stage_rows.push(StageRow { body, seats: 0, weighting_key, weight_table_idx: 0, electorate, groups });
         }
-        let (done, rest) = self.rows.split_at_mut(at);
+        let (done, rest) = self.stage_rows.split_at_mut(at);
         let row = &mut rest[0];
-        if let Some(same) = done.iter().find(|row| (row.body, row.by) == (body, by)) {
-            row.repeat(same);
+        if let Some(same) = done.iter().find(|row| (row.body, row.weighting_key) == (body, weighting_key)) {
+            row.copy_from(same);
             return;
         }
-        let roll = SeatRoll::of(&self.runs, &self.vacant, body, &parties.active);
-        (row.body, row.by, row.table) = (body, by, self.n_tables);
-        self.n_tables += 1;
-        let table = self.snapshots.draft(roll.runs);
-        weigh(table, roll, by.0, (parties, scenario.per_hundredth));
+        let roll = BodySeats::for_body(&self.seat_runs_by_body, &self.is_vacant, body, &parties.active);
+        (row.body, row.weighting_key, row.weight_table_idx) = (body, weighting_key, self.n_weight_tables);
+        self.n_weight_tables += 1;
+        let table = self.snapshots.draft(roll.seat_runs);
+        fill_seat_weights(table, roll, weighting_key.0, (parties, scenario.per_hundredth));
         if let Some(federation) = federation {
-            federate(table, roll, federation);
+            apportion_group_votes(table, roll, federation);
         }
         let total: Weight = table.all().iter().copied().sum();
-        table.all().iter_mut().for_each(|weight| *weight = by.0.capped(*weight, total));
-        row.count(roll, table);
-        self.snapshots.adopt(row.table, roll.seats().filter_map(|(_, _, holder)| holder), parties.group.len());
+        table.all().iter_mut().for_each(|weight| *weight = weighting_key.0.capped(*weight, total));
+        row.count_held_seats(roll, table);
+        self.snapshots.adopt(row.weight_table_idx, roll.seats().filter_map(|(_, _, holder)| holder), parties.group.len());
     }
 }
 
 impl StageRow {
     /// Counts the seats that are held.
-    fn count(&mut self, roll: SeatRoll, table: &WeightTable) {
+    fn count_held_seats(&mut self, roll: BodySeats, table: &WeightTable) {
         self.groups.clear();
-        self.groups.resize(roll.runs.len(), GroupFacts::default());
+        self.groups.resize(roll.seat_runs.len(), GroupFacts::default());
         self.electorate = Side::default();
         self.seats = 0;
         for (seat, idx, holder) in roll.seats() {
-            let taken = self.by.1 && self.electorate.seats == 1;
+            let taken = self.weighting_key.1 && self.electorate.seats == 1;
             if let Some(holder) = holder.filter(|_| !taken) {
                 let weight = table[holder];
                 self.electorate.add(weight);
@@ -205,68 +206,74 @@ impl StageRow {
     }
 
     /// Another row of the same body, weighed in the same way.
-    fn repeat(&mut self, same: &StageRow) {
-        let StageRow { body, seats, by, table, electorate, groups } = same;
-        (self.body, self.seats, self.by, self.table, self.electorate) = (*body, *seats, *by, *table, *electorate);
+    fn copy_from(&mut self, same: &StageRow) {
+        let StageRow { body, seats, weighting_key, weight_table_idx, electorate, groups } = same;
+        (self.body, self.seats, self.weighting_key, self.weight_table_idx, self.electorate) =
+            (*body, *seats, *weighting_key, *weight_table_idx, *electorate);
         self.groups.clone_from(groups);
     }
 }
 
 /// The seats of a body, and who holds them.
 #[derive(Clone, Copy)]
-struct SeatRoll<'a> {
-    runs: &'a [SeatRun],
-    vacant: &'a [bool],
-    active: &'a [bool],
+struct BodySeats<'a> {
+    seat_runs: &'a [SeatRun],
+    is_vacant: &'a [bool],
+    is_party_active: &'a [bool],
 }
 
-impl<'a> SeatRoll<'a> {
-    fn of(runs: &'a [Vec<SeatRun>], vacant: &'a [Vec<bool>], body: Option<BodyId>, active: &'a [bool]) -> SeatRoll<'a> {
-        let runs: &[SeatRun] = body.map_or(&[], |body| &runs[body.idx()]);
-        let vacant = body.and_then(|body| vacant.get(body.idx())).map_or(&[][..], Vec::as_slice);
-        SeatRoll { runs, vacant, active }
+impl<'a> BodySeats<'a> {
+    fn for_body(
+        seat_runs: &'a [Vec<SeatRun>],
+        is_vacant: &'a [Vec<bool>],
+        body: Option<BodyId>,
+        is_party_active: &'a [bool],
+    ) -> BodySeats<'a> {
+        let seat_runs: &[SeatRun] = body.map_or(&[], |body| &seat_runs[body.idx()]);
+        let is_vacant = body.and_then(|body| is_vacant.get(body.idx())).map_or(&[][..], Vec::as_slice);
+        BodySeats { seat_runs, is_vacant, is_party_active }
     }
 
     /// Every seat: its number, its run, and the party that holds it; `None` for one that nobody holds.
     fn seats(self) -> impl Iterator<Item = (u32, usize, Option<usize>)> + 'a {
-        let chairs = self.runs.iter().enumerate().flat_map(|(idx, run)| run.chairs().map(move |(seat, p)| (seat, idx, p)));
+        let chairs = self.seat_runs.iter().enumerate().flat_map(|(idx, run)| run.occupied().map(move |(seat, p)| (seat, idx, p)));
         chairs.map(move |(seat, idx, p)| (seat, idx, self.holder(seat, p)))
     }
 
     /// The party, if it holds this seat of its.
     fn holder(self, seat: u32, p: usize) -> Option<usize> {
-        (self.active[p] && self.vacant.get(seat as usize) != Some(&true)).then_some(p)
+        (self.is_party_active[p] && self.is_vacant.get(seat as usize) != Some(&true)).then_some(p)
     }
 
     /// Seats of a run that are held.
-    fn held(self, run: &SeatRun) -> u32 {
-        let held = run.chairs().filter(|(seat, p)| self.holder(*seat, *p).is_some());
+    fn n_held_seats(self, run: &SeatRun) -> u32 {
+        let held = run.occupied().filter(|(seat, p)| self.holder(*seat, *p).is_some());
         u32::try_from(held.count()).expect("seats are counted in u32")
     }
 }
 
 /// What every seat weighs for itself; one that nobody holds weighs nothing.
-fn weigh(table: &mut WeightTable, roll: SeatRoll, weighting: Weighting, (parties, per_hundredth): (&Parties, u64)) {
+fn fill_seat_weights(table: &mut WeightTable, roll: BodySeats, weighting: Weighting, (parties, per_hundredth): (&Parties, u64)) {
     let mut all = Totals::default();
     if matches!(weighting.basis, Basis::Mixed(_)) {
-        roll.seats().filter_map(|(_, _, holder)| holder).for_each(|p| all.add(&parties.holding(p, per_hundredth)));
+        roll.seats().filter_map(|(_, _, holder)| holder).for_each(|p| all.add(&parties.holdings(p, per_hundredth)));
     }
     let weight =
-        |holder: Option<usize>| holder.map_or(Weight(0), |p| weighting.uncapped(&parties.holding(p, per_hundredth), &all));
-    for run in roll.runs {
-        let seats = run.chairs().zip(table.of_mut(run.parties()));
+        |holder: Option<usize>| holder.map_or(Weight(0), |p| weighting.uncapped(&parties.holdings(p, per_hundredth), &all));
+    for run in roll.seat_runs {
+        let seats = run.occupied().zip(table.of_mut(run.parties()));
         seats.for_each(|((seat, p), own)| *own = weight(roll.holder(seat, p)));
     }
 }
 
 /// Shares the votes out among groups.
-fn federate(table: &mut WeightTable, roll: SeatRoll, federation: &Federation) {
-    let seats = roll.runs.iter().map(|run| roll.held(run)).sum();
-    let groups = u32::try_from(roll.runs.iter().filter(|run| roll.held(run) > 0).count()).expect("groups are few");
-    for (place, run) in roll.runs.iter().enumerate() {
+fn apportion_group_votes(table: &mut WeightTable, roll: BodySeats, federation: &Federation) {
+    let seats = roll.seat_runs.iter().map(|run| roll.n_held_seats(run)).sum();
+    let groups = u32::try_from(roll.seat_runs.iter().filter(|run| roll.n_held_seats(run) > 0).count()).expect("groups are few");
+    for (place, run) in roll.seat_runs.iter().enumerate() {
         let own = table.of_mut(run.parties());
         let whole: Weight = own.iter().copied().sum();
-        let pot = federation.pot(Party { place, seats: roll.held(run) }, groups, seats);
+        let pot = federation.pot(Party { place, seats: roll.n_held_seats(run) }, groups, seats);
         own.iter_mut().for_each(|weight| *weight = Federation::part(pot, *weight, whole));
     }
 }

@@ -9,27 +9,27 @@ use std::sync::Arc;
 /// Weights by party, from the first party of a body to its last.
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct WeightTable {
-    first: usize,
+    first_party: usize,
     weights: Vec<Weight>,
 }
 
 impl WeightTable {
     /// Forgets all weights: those in these runs of seats weigh nothing so far.
     fn restart(&mut self, runs: &[SeatRun]) {
-        self.first = runs.iter().map(|run| run.parties().start).min().unwrap_or(0);
+        self.first_party = runs.iter().map(|run| run.parties().start).min().unwrap_or(0);
         let end = runs.iter().map(|run| run.parties().end).max().unwrap_or(0);
         self.weights.clear();
-        self.weights.resize(end - self.first, Weight(0));
+        self.weights.resize(end - self.first_party, Weight(0));
     }
 
     /// Of consecutive parties.
     pub fn of(&self, range: Range<usize>) -> &[Weight] {
-        &self.weights[range.start - self.first..range.end - self.first]
+        &self.weights[range.start - self.first_party..range.end - self.first_party]
     }
 
     /// The same, to be changed.
     pub fn of_mut(&mut self, range: Range<usize>) -> &mut [Weight] {
-        &mut self.weights[range.start - self.first..range.end - self.first]
+        &mut self.weights[range.start - self.first_party..range.end - self.first_party]
     }
 
     /// Of everybody.
@@ -41,36 +41,36 @@ impl WeightTable {
 impl Index<usize> for WeightTable {
     type Output = Weight;
     fn index(&self, party: usize) -> &Weight {
-        &self.weights[party - self.first]
+        &self.weights[party - self.first_party]
     }
 }
 
 /// Weights that are in force, and some that were: proposals that came before they changed still read them.
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct WeightSnapshots {
-    in_force: Vec<Arc<WeightTable>>,
+    current: Vec<Arc<WeightTable>>,
     past: Vec<Arc<WeightTable>>,
     draft: WeightTable,
     /// What those weigh who were never asked.
-    nothing: Arc<WeightTable>,
+    empty_table: Arc<WeightTable>,
 }
 
 impl WeightSnapshots {
     /// Nothing is in force: whoever has left must not weigh what they did in another run.
     pub fn forget(&mut self) {
-        for table in &mut self.in_force {
+        for table in &mut self.current {
             Arc::get_mut(table).expect("nobody reads weights between two runs").restart(&[]);
         }
     }
 
     /// Weights that are in force.
     pub fn get(&self, at: usize) -> &Arc<WeightTable> {
-        &self.in_force[at]
+        &self.current[at]
     }
 
     /// No weights, for proposals that nobody acts on.
     pub fn nothing(&self) -> Arc<WeightTable> {
-        Arc::clone(&self.nothing)
+        Arc::clone(&self.empty_table)
     }
 
     /// New weights, to be filled in: those in these runs of seats weigh nothing so far.
@@ -83,13 +83,13 @@ impl WeightSnapshots {
     ///
     /// * `n_parties`: how many there are in all, so that a buffer serves any body.
     pub fn adopt(&mut self, at: usize, mut holders: impl Iterator<Item = usize>, n_parties: usize) {
-        let WeightSnapshots { in_force, past, draft, .. } = self;
-        let new = || Arc::new(WeightTable { first: 0, weights: Vec::with_capacity(n_parties) });
-        if at == in_force.len() {
-            in_force.push(new());
+        let WeightSnapshots { current, past, draft, .. } = self;
+        let new = || Arc::new(WeightTable { first_party: 0, weights: Vec::with_capacity(n_parties) });
+        if at == current.len() {
+            current.push(new());
         }
-        let table = &mut in_force[at];
-        let covers = (table.first, table.weights.len()) == (draft.first, draft.weights.len());
+        let table = &mut current[at];
+        let covers = (table.first_party, table.weights.len()) == (draft.first_party, draft.weights.len());
         if covers && holders.all(|party| table[party] == draft[party]) {
             return;
         }
@@ -100,7 +100,7 @@ impl WeightSnapshots {
             }
         }
         let table = Arc::get_mut(table).expect("nobody else reads it");
-        table.first = draft.first;
+        table.first_party = draft.first_party;
         table.weights.clone_from(&draft.weights);
     }
 }

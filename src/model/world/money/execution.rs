@@ -10,52 +10,52 @@ use folkmoot_base::units::ProposalId;
 impl World<'_> {
     /// Carries out what was accepted today: money is committed, the course moves, work is queued. Frees the slots of all that is
     /// decided.
-    pub(crate) fn execute(&mut self) {
+    pub(crate) fn execute_accepted(&mut self) {
         for at in 0..self.open_proposals.accepted().len() {
             let proposal = self.open_proposals.accepted()[at];
-            if self.is_void(proposal) {
+            if self.is_proposal_void(proposal) {
                 self.events.push(Event::Voided(proposal));
-                self.decide(proposal, Outcome::Rejected);
-            } else if self.fund(proposal) {
+                self.finalize_proposal(proposal, Outcome::Rejected);
+            } else if self.try_fund_proposal(proposal) {
                 let row = proposal.idx();
-                let step = self.step_now(row);
+                let step = self.remaining_step(row);
                 (self.proposals.step[row], self.proposals.origin[row]) = (step, *self.position.course());
                 let gain = self.position.worth_of(&step);
-                self.move_course(&step);
+                self.move_position(&step);
                 self.proposals.delivered[row] = self.proposals.merit[row] + gain;
                 self.sentiment.stir();
-                self.decide(proposal, Outcome::Executed);
+                self.finalize_proposal(proposal, Outcome::Executed);
                 if let Some(body) = self.scenario.sources[self.proposals.source[row].idx()].expels {
-                    self.expel(body, self.proposals.proposer[row]);
+                    self.expel_farthest_member(body, self.proposals.proposer[row]);
                 }
             } else {
-                self.decide(proposal, Outcome::Unfunded);
+                self.finalize_proposal(proposal, Outcome::Unfunded);
             }
         }
         self.release_decided_slots();
     }
 
     /// Finds the money for an accepted proposal and sets it to its use; `false` if there is none.
-    fn fund(&mut self, proposal: ProposalId) -> bool {
+    fn try_fund_proposal(&mut self, proposal: ProposalId) -> bool {
         let at = proposal.idx();
         let (cost, local) = (self.proposals.cost[at], self.proposals.local[at]);
         let cell = match self.scenario.sources[self.proposals.source[at].idx()].pays {
             Pays::Nothing => return true,
             Pays::Budgets => {
-                self.fill_budgets(cost);
+                self.distribute_to_budgets(cost);
                 return true;
             }
             Pays::Work(cell) => Some(cell),
             Pays::AtOnce => None,
         };
-        if !self.treasury.commit(cost, cell, local) {
+        if !self.treasury.try_commit_funds(cost, cell, local) {
             return false;
         }
-        self.divert(proposal);
+        self.divert_funds(proposal);
         let honest = cost - self.proposals.diverted[at];
         if let Some(cell) = cell {
             let left = honest.major() / self.scenario.cells[cell.idx()].day_rate;
-            self.teams[cell.idx()].take_on(proposal, left);
+            self.teams[cell.idx()].enqueue_work(proposal, left);
         } else {
             self.treasury.spend(honest);
         }
@@ -63,7 +63,7 @@ impl World<'_> {
     }
 
     /// The proposal leaves its route for good.
-    pub(in crate::world) fn decide(&mut self, proposal: ProposalId, outcome: Outcome) {
+    pub(in crate::world) fn finalize_proposal(&mut self, proposal: ProposalId, outcome: Outcome) {
         let at = proposal.idx();
         self.proposals.outcome[at] = Some(outcome);
         self.proposals.decided[at] = self.now;
@@ -72,18 +72,18 @@ impl World<'_> {
         let stopped = matches!(outcome, Outcome::Rejected | Outcome::Lapsed | Outcome::Withdrawn);
         self.arrivals[source_id.idx()].heard(stopped);
         if stopped {
-            self.note_accusations(proposal);
+            self.distrust_if_accused(proposal);
         }
         if outcome != Outcome::Executed {
             self.sentiment.forget_objections(proposal);
         }
-        self.settle_fears(proposal, outcome == Outcome::Executed);
+        self.settle_expected_losses(proposal, outcome == Outcome::Executed);
         self.settle_stakes(proposal, None, !stopped);
         if let Some(cell) = source.cell() {
-            self.teams[cell.idx()].heard(self.proposals.local[at], stopped);
+            self.teams[cell.idx()].record_decision(self.proposals.local[at], stopped);
         }
-        self.release(proposal, stopped);
-        self.learn(proposal, outcome);
+        self.release_admission(proposal, stopped);
+        self.record_attack_outcome(proposal, outcome);
         self.open_proposals.strike(self.proposals.slot[at]);
         self.events.push(Event::Decided(proposal, outcome));
     }

@@ -8,8 +8,8 @@
 use crate::event::Event;
 use crate::reuse::emptied;
 use crate::world::World;
-use crate::world::attention::readers::Act;
-use crate::world::decisions::juries::Cases;
+use crate::world::attention::readers::StageAction;
+use crate::world::decisions::juries::OpenCases;
 use crate::world::decisions::stage_state::{StageState, end_of};
 use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
 use folkmoot_base::rules::dispute::bonds::Answer;
@@ -18,7 +18,7 @@ use folkmoot_base::units::{Money, PartyId, ProposalId, StageId, Ticks};
 
 /// What money is staked on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::world) enum On {
+pub(in crate::world) enum StakeTarget {
     /// A claim, or an answer for it.
     Claim,
     /// An answer against it.
@@ -33,7 +33,7 @@ struct Stake {
     stage: StageId,
     party: PartyId,
     amount: Money,
-    on: On,
+    target: StakeTarget,
 }
 
 /// Everything that is staked, in the order in which it was.
@@ -41,48 +41,54 @@ struct Stake {
 pub(in crate::world) struct Stakes {
     held: Vec<Stake>,
     /// The answers that are settled. Kept for its buffer.
-    history: Vec<Answer>,
+    settled_answers: Vec<Answer>,
     /// Rounds of juries.
-    pub(in crate::world) cases: Cases,
+    pub(in crate::world) jury_cases: OpenCases,
     /// Money that all purses had at the start.
-    purses: Money,
-    lost: Money,
+    initial_balance_total: Money,
+    forfeited: Money,
 }
 
 impl Stakes {
     /// Nothing is staked yet.
     pub(in crate::world) fn restart(&mut self, purses: &[Money]) {
-        *self = Stakes { purses: purses.iter().copied().sum(), ..emptied!(self as Stakes: held, history, cases) };
+        *self = Stakes {
+            initial_balance_total: purses.iter().copied().sum(),
+            ..emptied!(self as Stakes: held, settled_answers, jury_cases)
+        };
     }
 
     /// Notes money that nobody gets back.
-    pub(in crate::world) fn lose(&mut self, amount: Money) {
-        self.lost += amount;
+    pub(in crate::world) fn record_forfeit(&mut self, amount: Money) {
+        self.forfeited += amount;
     }
 
     /// Who has staked money against a proposal.
-    pub(in crate::world) fn against(&self, proposal: ProposalId) -> impl Iterator<Item = PartyId> + '_ {
-        self.held.iter().filter(move |stake| stake.proposal == proposal && stake.on == On::Answer).map(|stake| stake.party)
+    pub(in crate::world) fn stakers_against(&self, proposal: ProposalId) -> impl Iterator<Item = PartyId> + '_ {
+        self.held
+            .iter()
+            .filter(move |stake| stake.proposal == proposal && stake.target == StakeTarget::Answer)
+            .map(|stake| stake.party)
     }
 
     /// Whether every unit is in a purse, held, or lost.
-    pub(in crate::world) fn balance(&self, purses: &[Money]) -> bool {
-        if self.purses == Money(0) {
+    pub(in crate::world) fn is_money_conserved(&self, purses: &[Money]) -> bool {
+        if self.initial_balance_total == Money(0) {
             return true;
         }
         let held: Money = self.held.iter().map(|stake| stake.amount).sum();
-        purses.iter().copied().sum::<Money>() + held + self.cases.held() + self.lost == self.purses
+        purses.iter().copied().sum::<Money>() + held + self.jury_cases.held() + self.forfeited == self.initial_balance_total
     }
 }
 
 impl World<'_> {
     /// Stakes money; `false`, and nothing done, if the purse does not hold it.
-    pub(in crate::world) fn stake(&mut self, slot: Slot, party: PartyId, amount: Money, on: On) -> bool {
+    pub(in crate::world) fn try_place_stake(&mut self, slot: Slot, party: PartyId, amount: Money, target: StakeTarget) -> bool {
         let ProposalState { proposal, stage_state: StageState { stage, .. }, .. } = self.states[slot.idx()];
-        let pays = self.parties.purse_of(party) >= amount;
+        let pays = self.parties.balance_of(party) >= amount;
         if pays {
-            self.parties.take_from_purse(party, amount);
-            self.stakes.held.push(Stake { proposal, stage, party, amount, on });
+            self.parties.debit_balance(party, amount);
+            self.stakes.held.push(Stake { proposal, stage, party, amount, target });
             self.events.push(Event::Staked(party, proposal, amount));
         }
         pays
@@ -90,24 +96,24 @@ impl World<'_> {
 
     /// One of those who are not of the opinion that stands answers, if anybody of them can pay: whoever has most, ties to the
     /// first.
-    pub(in crate::world) fn answer(&mut self, (rule, patience): (&Dispute, Option<Ticks>), slot: Slot) {
+    pub(in crate::world) fn post_counter_answer(&mut self, (rule, patience): (&Dispute, Option<Ticks>), slot: Slot) {
         let state = &self.states[slot.idx()];
         let claim = state.stage_state.claim;
         let of_proposal = |stake: &&Stake| stake.proposal == state.proposal && stake.stage == state.stage_state.stage;
         let last = self.stakes.held.iter().rev().find(of_proposal).map(|stake| stake.amount);
         let Some(bond) = last.and_then(|last| rule.next_bond(last, claim.answers)) else { return };
-        let wanted = if claim.is_answered() { Act::Yes } else { Act::No };
+        let wanted = if claim.is_answered() { StageAction::Yes } else { StageAction::No };
         let proposer = self.proposals.proposer[state.proposal.idx()];
         let would = |party: &PartyId| {
-            let says = state.readers.act[party.idx()] == wanted || wanted == Act::Yes && *party == proposer;
-            says && self.parties.active[party.idx()] && self.parties.purse_of(*party) >= bond
+            let says = state.readers.act[party.idx()] == wanted || wanted == StageAction::Yes && *party == proposer;
+            says && self.parties.active[party.idx()] && self.parties.balance_of(*party) >= bond
         };
         let members = self.seats.row(state.stage_state.row).body.into_iter().flat_map(|body| self.seats.members(body));
         let willing = members.chain([proposer]).filter(would);
-        let key = |party: &PartyId| (self.parties.purse_of(*party), std::cmp::Reverse(*party));
+        let key = |party: &PartyId| (self.parties.balance_of(*party), std::cmp::Reverse(*party));
         let Some(party) = willing.max_by_key(key) else { return };
-        let on = if claim.is_answered() { On::Claim } else { On::Answer };
-        self.stake(slot, party, bond, on);
+        let on = if claim.is_answered() { StakeTarget::Claim } else { StakeTarget::Answer };
+        self.try_place_stake(slot, party, bond, on);
         let now = self.now;
         let state = &mut self.states[slot.idx()];
         state.stage_state.claim.answers += 1;
@@ -125,28 +131,28 @@ impl World<'_> {
         while let Some(stage) = self.stakes.held.iter().find(|stake| asked(stake)).map(|stake| stake.stage) {
             let kind = self.kind_of(proposal);
             let World { stakes, parties, events, .. } = self;
-            let Stakes { held, history, lost, .. } = stakes;
-            history.clear();
+            let Stakes { held, settled_answers, forfeited, .. } = stakes;
+            settled_answers.clear();
             held.retain(|stake| {
                 let here = stake.proposal == proposal && stake.stage == stage;
                 if here {
-                    let answer = u32::from(stake.on == On::Claim);
-                    history.push(Answer { who: stake.party.0, answer, bond: stake.amount.0.into() });
+                    let answer = u32::from(stake.target == StakeTarget::Claim);
+                    settled_answers.push(Answer { who: stake.party.0, answer, bond: stake.amount.0.into() });
                 }
                 !here
             });
             let money = |units: u128| Money(u64::try_from(units).expect("no more than was staked"));
-            let staked: Money = history.iter().map(|entry| money(entry.bond)).sum();
+            let staked: Money = settled_answers.iter().map(|entry| money(entry.bond)).sum();
             let mut paid = Money(0);
             if let Mechanism::Dispute(rule) = &self.scenario.kinds[kind.idx()].route[stage.idx()].mechanism {
-                rule.settle(history, is_right, |who, amount| {
+                rule.settle(settled_answers, is_right, |who, amount| {
                     let amount = money(amount);
-                    parties.fill_purse(PartyId(who), amount);
+                    parties.credit_balance(PartyId(who), amount);
                     paid += amount;
                     events.push(Event::PaidBack(PartyId(who), proposal, amount));
                 });
             }
-            *lost += staked - paid;
+            *forfeited += staked - paid;
         }
     }
 
@@ -156,15 +162,15 @@ impl World<'_> {
     pub(in crate::world) fn release_bonds(&mut self, slot: Slot, whose: Option<PartyId>, is_right: bool) {
         let ProposalState { proposal, stage_state: StageState { stage, .. }, .. } = self.states[slot.idx()];
         let World { stakes, parties, events, .. } = self;
-        let Stakes { held, lost, .. } = stakes;
+        let Stakes { held, forfeited, .. } = stakes;
         held.retain(|stake| {
-            let objects = stake.on == On::Objection && stake.proposal == proposal && stake.stage == stage;
+            let objects = stake.target == StakeTarget::Objection && stake.proposal == proposal && stake.stage == stage;
             let ends = objects && whose.is_none_or(|party| party == stake.party);
             if ends && is_right {
-                parties.fill_purse(stake.party, stake.amount);
+                parties.credit_balance(stake.party, stake.amount);
                 events.push(Event::PaidBack(stake.party, proposal, stake.amount));
             } else if ends {
-                *lost += stake.amount;
+                *forfeited += stake.amount;
             }
             !ends
         });

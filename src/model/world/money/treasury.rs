@@ -26,21 +26,21 @@ pub struct Funder {
     pub paid_in: Money,
     /// Cell that its money is for first.
     pub earmark: Option<CellId>,
-    units: u128,
-    rest: Money,
+    pool_shares: u128,
+    unspent_balance: Money,
 }
 
 /// The common pool.
 #[derive(Clone, Debug, Default)]
 pub struct Treasury {
-    charging: Charging,
+    charging_rule: Charging,
     funders: Vec<Funder>,
     /// Whose money is taken first; empty where it is everybody's.
-    order: Vec<usize>,
+    charging_order: Vec<usize>,
     budgets: Vec<Money>,
-    units: u128,
+    total_pool_shares: u128,
     paid_in: Money,
-    free: Money,
+    uncommitted: Money,
     committed: Money,
     spent: Money,
     diverted: Money,
@@ -49,17 +49,17 @@ pub struct Treasury {
 
 impl Treasury {
     /// Starts over without money. A scenario in which nobody pledges anything has no treasury: money limits nothing.
-    pub(in crate::world) fn restart(&mut self, charging: Charging, n_cells: usize) {
-        *self = Treasury { charging, ..emptied!(self as Treasury: funders, order, budgets) };
+    pub(in crate::world) fn restart(&mut self, charging_rule: Charging, n_cells: usize) {
+        *self = Treasury { charging_rule, ..emptied!(self as Treasury: funders, charging_order, budgets) };
         self.budgets.resize(n_cells, Money(0));
     }
 
     /// A party that promises money.
     pub(in crate::world) fn add_funder(&mut self, party: PartyId, pledged: Money, earmark: Option<CellId>) {
-        self.funders.push(Funder { party, pledged, paid_in: Money(0), earmark, units: 0, rest: Money(0) });
-        let (funders, order) = (&self.funders, &mut self.order);
+        self.funders.push(Funder { party, pledged, paid_in: Money(0), earmark, pool_shares: 0, unspent_balance: Money(0) });
+        let (funders, order) = (&self.funders, &mut self.charging_order);
         let last = funders.len() - 1;
-        match self.charging {
+        match self.charging_rule {
             Charging::ProRata => {}
             Charging::Earmarked | Charging::OldestFirst => order.push(last),
             Charging::LeadFirst => {
@@ -71,37 +71,37 @@ impl Treasury {
 
     /// A funder pays in.
     pub(in crate::world) fn pay_in(&mut self, funder: usize, amount: Money) {
-        self.make_room(amount);
-        if self.free == Money(0) {
+        self.rescale_pool_shares(amount);
+        if self.uncommitted == Money(0) {
             // Nothing is left of what was paid in before: claims on it are worth nothing beside fresh money.
-            self.funders.iter_mut().for_each(|funder| funder.units = 0);
-            self.units = 0;
+            self.funders.iter_mut().for_each(|funder| funder.pool_shares = 0);
+            self.total_pool_shares = 0;
         }
-        let issued = match (self.units, self.free.0) {
+        let issued = match (self.total_pool_shares, self.uncommitted.0) {
             (0, _) | (_, 0) => u128::from(amount.0) << 20,
             (units, free) => u128::from(amount.0) * units / u128::from(free),
         };
         let row = &mut self.funders[funder];
-        row.units += issued;
-        row.rest += amount;
+        row.pool_shares += issued;
+        row.unspent_balance += amount;
         row.paid_in += amount;
-        self.units += issued;
-        self.free += amount;
+        self.total_pool_shares += issued;
+        self.uncommitted += amount;
         self.paid_in += amount;
-        self.make_room(self.free);
+        self.rescale_pool_shares(self.uncommitted);
     }
 
     /// Counts units in larger lots where there are so many that their product with an amount would not fit.
-    fn make_room(&mut self, amount: Money) {
-        if self.units.checked_mul(amount.0.into()).is_none() {
-            let lot = self.units.ilog2() - 60;
-            self.funders.iter_mut().for_each(|funder| funder.units >>= lot);
-            self.units = self.funders.iter().map(|funder| funder.units).sum();
+    fn rescale_pool_shares(&mut self, amount: Money) {
+        if self.total_pool_shares.checked_mul(amount.0.into()).is_none() {
+            let lot = self.total_pool_shares.ilog2() - 60;
+            self.funders.iter_mut().for_each(|funder| funder.pool_shares >>= lot);
+            self.total_pool_shares = self.funders.iter().map(|funder| funder.pool_shares).sum();
         }
     }
 
     /// Promises money to work by a cell (`None`: to anything else); `false` if there is not enough.
-    pub(in crate::world) fn commit(&mut self, cost: Money, cell: Option<CellId>, from_budget: bool) -> bool {
+    pub(in crate::world) fn try_commit_funds(&mut self, cost: Money, cell: Option<CellId>, from_budget: bool) -> bool {
         if !self.is_limited() {
             return true;
         }
@@ -111,18 +111,18 @@ impl Treasury {
             self.committed += cost;
             return true;
         }
-        let enough = self.free >= cost;
+        let enough = self.uncommitted >= cost;
         if enough {
-            self.charge(cost, cell);
+            self.charge_funders(cost, cell);
             self.committed += cost;
         }
         enough
     }
 
     /// Moves free money into a cell's budget, as far as there is any.
-    pub(in crate::world) fn budget(&mut self, cell: CellId, amount: Money) {
-        let amount = amount.min(self.free);
-        self.charge(amount, Some(cell));
+    pub(in crate::world) fn allocate_budget(&mut self, cell: CellId, amount: Money) {
+        let amount = amount.min(self.uncommitted);
+        self.charge_funders(amount, Some(cell));
         self.budgets[cell.idx()] += amount;
     }
 
@@ -143,47 +143,47 @@ impl Treasury {
     }
 
     /// Takes free money from funders by the charging rule.
-    fn charge(&mut self, cost: Money, cell: Option<CellId>) {
-        self.free -= cost;
+    fn charge_funders(&mut self, cost: Money, cell: Option<CellId>) {
+        self.uncommitted -= cost;
         let mut left = cost;
-        match self.charging {
+        match self.charging_rule {
             Charging::ProRata => return,
             Charging::Earmarked => {
                 let own = |funder: &Funder| cell.is_some() && funder.earmark == cell;
-                draw(&mut self.funders, &self.order, &mut left, own);
-                draw(&mut self.funders, &self.order, &mut left, |funder| funder.earmark.is_none());
+                debit_funders(&mut self.funders, &self.charging_order, &mut left, own);
+                debit_funders(&mut self.funders, &self.charging_order, &mut left, |funder| funder.earmark.is_none());
             }
             Charging::OldestFirst | Charging::LeadFirst => {}
         }
-        draw(&mut self.funders, &self.order, &mut left, |_| true);
+        debit_funders(&mut self.funders, &self.charging_order, &mut left, |_| true);
         debug_assert!(left == Money(0), "free money is the sum of what funders have left");
     }
 
     /// What is left of a funder's own contribution.
     pub fn own_uncommitted(&self, funder: usize) -> Money {
-        match self.charging {
+        match self.charging_rule {
             Charging::ProRata => self.pro_rata(funder),
-            Charging::OldestFirst | Charging::Earmarked | Charging::LeadFirst => self.funders[funder].rest,
+            Charging::OldestFirst | Charging::Earmarked | Charging::LeadFirst => self.funders[funder].unspent_balance,
         }
     }
 
     /// A funder's share of the free pool.
     pub fn pro_rata(&self, funder: usize) -> Money {
-        portion(self.free, self.funders[funder].units, self.units)
+        portion(self.uncommitted, self.funders[funder].pool_shares, self.total_pool_shares)
     }
 
     /// A funder leaves with `amount`, at most the free pool; its claims end.
     pub(in crate::world) fn pay_out(&mut self, funder: usize, amount: Money) {
         let row = &mut self.funders[funder];
-        self.units -= row.units;
-        row.units = 0;
-        let own = row.rest.min(amount);
-        row.rest -= own;
-        self.free -= amount;
+        self.total_pool_shares -= row.pool_shares;
+        row.pool_shares = 0;
+        let own = row.unspent_balance.min(amount);
+        row.unspent_balance -= own;
+        self.uncommitted -= amount;
         self.returned += amount;
-        if self.charging != Charging::ProRata {
+        if self.charging_rule != Charging::ProRata {
             let mut left = amount - own;
-            draw(&mut self.funders, &self.order, &mut left, |_| true);
+            debit_funders(&mut self.funders, &self.charging_order, &mut left, |_| true);
         }
     }
 
@@ -199,12 +199,12 @@ impl Treasury {
 
     /// Money not promised to anything.
     pub fn free(&self) -> Money {
-        self.free
+        self.uncommitted
     }
 
     /// Money that nobody has asked for yet: the free pool and the cells' budgets.
     pub fn at_hand(&self) -> Money {
-        self.free + self.budgeted()
+        self.uncommitted + self.budgeted()
     }
 
     /// Money in the cells' budgets.
@@ -243,20 +243,20 @@ impl Treasury {
     }
 
     /// Whether every unit is somewhere.
-    pub(in crate::world) fn balances(&self) -> bool {
-        let somewhere = self.free + self.budgeted() + self.committed + self.spent + self.diverted + self.returned;
-        let rests = || self.funders.iter().map(|funder| funder.rest).sum::<Money>();
-        somewhere == self.paid_in && (self.charging == Charging::ProRata || rests() == self.free)
+    pub(in crate::world) fn is_money_conserved(&self) -> bool {
+        let somewhere = self.uncommitted + self.budgeted() + self.committed + self.spent + self.diverted + self.returned;
+        let rests = || self.funders.iter().map(|funder| funder.unspent_balance).sum::<Money>();
+        somewhere == self.paid_in && (self.charging_rule == Charging::ProRata || rests() == self.uncommitted)
     }
 }
 
 /// Takes up to `left` from the rests of those funders, in order.
-fn draw(funders: &mut [Funder], order: &[usize], left: &mut Money, from: impl Fn(&Funder) -> bool) {
+fn debit_funders(funders: &mut [Funder], order: &[usize], left: &mut Money, from: impl Fn(&Funder) -> bool) {
     for at in order {
         let funder = &mut funders[*at];
         if from(funder) {
-            let part = funder.rest.min(*left);
-            funder.rest -= part;
+            let part = funder.unspent_balance.min(*left);
+            funder.unspent_balance -= part;
             *left -= part;
         }
     }
@@ -293,16 +293,16 @@ mod tests {
             (Charging::LeadFirst, [100, 200, 150]),
         ] {
             let mut pool = pool(charging, &[100, 200, 300]);
-            assert!(pool.commit(Money(150), Some(CELL), false));
+            assert!(pool.try_commit_funds(Money(150), Some(CELL), false));
             assert_eq!(rests(&pool), left, "{charging:?}");
-            assert!(pool.balances());
+            assert!(pool.is_money_conserved());
         }
     }
 
     #[test]
     fn money_that_comes_later_has_not_paid_for_what_was_bought_before() {
         let mut pool = pool(Charging::ProRata, &[100, 100]);
-        assert!(pool.commit(Money(100), None, false));
+        assert!(pool.try_commit_funds(Money(100), None, false));
         pool.pay_in(1, Money(100));
         assert_eq!(rests(&pool), [50, 150]);
     }
@@ -310,7 +310,7 @@ mod tests {
     #[test]
     fn who_pays_into_an_empty_pool_owns_what_is_in_it() {
         let mut pool = pool(Charging::ProRata, &[100, 100]);
-        pool.budget(CELL, Money(200));
+        pool.allocate_budget(CELL, Money(200));
         pool.pay_in(0, Money(100));
         pool.pay_in(1, Money(100));
         assert_eq!(rests(&pool), [100, 100]);
@@ -325,7 +325,7 @@ mod tests {
             assert!(shares.iter().zip([1, 1, 2]).all(|(share, parts)| share.abs_diff(parts * MOST) < 10), "{shares:?}");
             // All but a hundredth is spent, and as much comes again: units pile up.
             let left = pool.free().0 - 1;
-            assert!(pool.commit(Money(left), None, false));
+            assert!(pool.try_commit_funds(Money(left), None, false));
             for (funder, amount) in [MOST, MOST, 2 * MOST].into_iter().enumerate() {
                 pool.pay_in(funder, Money(amount));
                 assert!(rests(&pool).iter().sum::<u64>().abs_diff(pool.free().0) < 10);
@@ -336,21 +336,21 @@ mod tests {
     #[test]
     fn a_local_decision_is_paid_from_the_budget_first() {
         let mut pool = pool(Charging::OldestFirst, &[100]);
-        pool.budget(CELL, Money(30));
-        assert!(pool.commit(Money(20), Some(CELL), true));
+        pool.allocate_budget(CELL, Money(30));
+        assert!(pool.try_commit_funds(Money(20), Some(CELL), true));
         assert_eq!((pool.free(), pool.budget_of(CELL), pool.committed()), (Money(70), Money(10), Money(20)));
-        assert!(pool.commit(Money(20), Some(CELL), true), "what the budget lacks comes from the pool");
+        assert!(pool.try_commit_funds(Money(20), Some(CELL), true), "what the budget lacks comes from the pool");
         assert_eq!((pool.free(), pool.budget_of(CELL)), (Money(50), Money(10)));
-        assert!(!pool.commit(Money(60), Some(CELL), true));
-        assert!(pool.balances());
+        assert!(!pool.try_commit_funds(Money(60), Some(CELL), true));
+        assert!(pool.is_money_conserved());
     }
 
     #[test]
     fn nobody_pledges_nothing_is_limited() {
         let mut pool = pool(Charging::ProRata, &[]);
-        assert!(pool.commit(Money(1_000), None, false));
+        assert!(pool.try_commit_funds(Money(1_000), None, false));
         pool.spend(Money(1_000));
-        assert!(pool.balances());
+        assert!(pool.is_money_conserved());
     }
 
     proptest! {
@@ -363,8 +363,8 @@ mod tests {
             let charging = [Charging::ProRata, Charging::OldestFirst, Charging::Earmarked, Charging::LeadFirst][rule];
             let mut pool = pool(charging, &pledges);
             for cost in &costs {
-                pool.commit(Money(*cost), Some(CELL), false);
-                prop_assert!(pool.balances());
+                pool.try_commit_funds(Money(*cost), Some(CELL), false);
+                prop_assert!(pool.is_money_conserved());
             }
             let leave = |order: &mut dyn Iterator<Item = usize>| {
                 let mut pool = pool.clone();
@@ -372,7 +372,7 @@ mod tests {
                 for funder in order {
                     let share = pool.pro_rata(funder);
                     pool.pay_out(funder, share);
-                    assert!(pool.balances());
+                    assert!(pool.is_money_conserved());
                     paid[funder] = share.0;
                 }
                 paid

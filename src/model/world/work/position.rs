@@ -6,52 +6,54 @@ use folkmoot_base::units::{Point, distance_squared, moved};
 
 /// Two points in issue space, and how much their distance matters.
 pub(in crate::world) struct Position {
-    course: Point,
-    purpose: Point,
+    current_point: Point,
+    purpose_point: Point,
     mean_stake: f64,
 }
 
 impl Position {
     /// As at the start.
     pub fn new(scenario: &Scenario) -> Position {
-        Position { course: scenario.space.course, purpose: scenario.space.purpose, mean_stake: mean_stake(scenario) }
+        Position { current_point: scenario.space.course, purpose_point: scenario.space.purpose, mean_stake: mean_stake(scenario) }
     }
 
     /// What the organisation is doing.
     pub fn course(&self) -> &Point {
-        &self.course
+        &self.current_point
     }
 
     /// What its constituents need.
     pub fn purpose(&self) -> &Point {
-        &self.purpose
+        &self.purpose_point
     }
 
     /// What a step from the present course is worth to the constituents, units of merit.
     pub fn worth_of(&self, step: &Point) -> f64 {
-        let ahead = distance_squared(&moved(&self.course, step), &self.purpose);
-        self.mean_stake * (distance_squared(&self.course, &self.purpose) - ahead)
+        let ahead = distance_squared(&moved(&self.current_point, step), &self.purpose_point);
+        self.mean_stake * (distance_squared(&self.current_point, &self.purpose_point) - ahead)
     }
 
     /// The purpose moves along an axis.
     pub fn drift(&mut self, axis: usize, by: f64) {
-        self.purpose[axis] += by;
+        self.purpose_point[axis] += by;
     }
 }
 
 impl World<'_> {
     /// Returns a proposal's step from the present course. It still aims at the same target, so proposals that were pending together
     /// cannot overshoot it.
-    pub(in crate::world) fn step_now(&self, row: usize) -> Point {
+    pub(in crate::world) fn remaining_step(&self, row: usize) -> Point {
         let Proposals { step, pull, origin, .. } = &self.proposals;
-        std::array::from_fn(|axis| step[row][axis] - pull[row] * (self.position.course[axis] - origin[row][axis]))
+        std::array::from_fn(|axis| step[row][axis] - pull[row] * (self.position.current_point[axis] - origin[row][axis]))
     }
 
     /// Takes a step in the space of courses.
-    pub(in crate::world) fn move_course(&mut self, step: &Point) {
-        self.position.course = moved(&self.position.course, step);
-        let World { parties, ideals, position: Position { course, .. }, .. } = self;
-        ideals.distances(0..parties.off_course.len(), course, |some, apart| parties.off_course[some].copy_from_slice(apart));
+    pub(in crate::world) fn move_position(&mut self, step: &Point) {
+        self.position.current_point = moved(&self.position.current_point, step);
+        let World { parties, ideal_points, position: Position { current_point, .. }, .. } = self;
+        ideal_points.visit_distances(0..parties.off_course.len(), current_point, |some, apart| {
+            parties.off_course[some].copy_from_slice(apart)
+        });
     }
 }
 

@@ -46,24 +46,24 @@ impl Assumption {
 /// * `deciding`: by rule set, the group that has the last word on most.
 pub fn questions(scenarios: &[Scenario], numbers: &[Vec<Parameter>], deciding: &[Option<usize>]) -> Vec<Assumption> {
     let mut all: Vec<Assumption> = insider_count_question(scenarios).into_iter().collect();
-    all.extend(understanding_questions(scenarios, numbers, deciding));
+    all.extend(competence_questions(scenarios, numbers, deciding));
     let mut left: Vec<Vec<&Parameter>> =
         numbers.iter().map(|of| of.iter().filter(|parameter| is_assumption(&parameter.path)).collect()).collect();
     for Question { ask, when, paths, words, asker } in QUESTIONS {
         let is_asked = |parameter: &&Parameter| paths.iter().any(|pattern| matches_pattern(pattern, &parameter.path));
         let own: Vec<Vec<&Parameter>> =
             left.iter_mut().map(|left| left.extract_if(.., |parameter| is_asked(parameter)).collect()).collect();
-        let asked = question([*ask, *when].map(str::to_owned), scenarios, &own, *words);
+        let asked = build_assumption([*ask, *when].map(str::to_owned), scenarios, &own, *words);
         all.extend(asked.map(|question| Assumption { asker: *asker, ..question }));
     }
     // What is left is asked by its name, all numbers that are called so together.
-    let names: BTreeSet<String> = left.iter().flatten().map(|parameter| name(&parameter.path)).collect();
+    let names: BTreeSet<String> = left.iter().flatten().map(|parameter| short_parameter_name(&parameter.path)).collect();
     for name in names {
-        let has_name = |parameter: &&Parameter| self::name(&parameter.path) == name;
+        let has_name = |parameter: &&Parameter| self::short_parameter_name(&parameter.path) == name;
         let own: Vec<Vec<&Parameter>> = left.iter().map(|left| left.iter().copied().filter(has_name).collect()).collect();
         let name = format!("\u{201c}{}\u{201d}", name.replace('_', " "));
         let words = [format!("How high is {name}?"), format!("{name} is {{}}")];
-        all.extend(question(words, scenarios, &own, ["half as high", "twice as high"]));
+        all.extend(build_assumption(words, scenarios, &own, ["half as high", "twice as high"]));
     }
     all
 }
@@ -91,13 +91,13 @@ fn matches_pattern(pattern: &str, path: &str) -> bool {
 }
 
 /// The last two words of a path, without names and numbers.
-fn name(path: &str) -> String {
+fn short_parameter_name(path: &str) -> String {
     let words: Vec<&str> = path.split('.').filter(|word| word.parse::<usize>().is_err()).collect();
     words[words.len().saturating_sub(2)..].join(" ")
 }
 
 /// `25 %`, `all`; `None` for what is no share, or not the same everywhere.
-fn share<'t>(mut texts: impl Iterator<Item = &'t str>) -> Option<String> {
+fn common_share_text<'t>(mut texts: impl Iterator<Item = &'t str>) -> Option<String> {
     let first = texts.next()?;
     let number = first.trim_matches('"');
     let percent = match number.strip_suffix('%') {
@@ -110,19 +110,19 @@ fn share<'t>(mut texts: impl Iterator<Item = &'t str>) -> Option<String> {
         .then(|| if is_all { "all".to_owned() } else { format!("{} %", folkmoot_model::story::words::number(percent)) })
 }
 
-fn question(
+fn build_assumption(
     [ask, when]: [String; 2],
     scenarios: &[Scenario],
     numbers: &[Vec<&Parameter>],
     words: [&str; 2],
 ) -> Option<Assumption> {
     let own: Vec<String> = numbers.iter().flatten().map(|parameter| parameter.with(parameter.number)).collect();
-    let own = share(own.iter().map(String::as_str)).filter(|_| words == SHARE);
+    let own = common_share_text(own.iter().map(String::as_str)).filter(|_| words == SHARE);
     let step = |(side, words): (Direction, &str)| {
         let of = |(scenario, parameter): (&Scenario, &Vec<&Parameter>)| moved_together(scenario, parameter, side);
         let moved: Vec<Option<(Vec<String>, Scenario)>> = scenarios.iter().zip(numbers).map(of).collect();
         let texts = || moved.iter().flatten().flat_map(|(texts, _)| texts).map(String::as_str);
-        let words = match own.as_ref().and_then(|_| share(texts())) {
+        let words = match own.as_ref().and_then(|_| common_share_text(texts())) {
             Some(share) => share,
             None if words == SHARE[0] => MUCH[usize::from(side == Direction::Double)].to_owned(),
             None => words.to_owned(),
@@ -140,9 +140,9 @@ fn question(
 
 /// How well each group understands that has the last word on most under a rule set: everybody may be wrong as often without a difference
 /// between rule sets, and one group alone makes it.
-fn understanding_questions(scenarios: &[Scenario], numbers: &[Vec<Parameter>], deciding: &[Option<usize>]) -> Vec<Assumption> {
+fn competence_questions(scenarios: &[Scenario], numbers: &[Vec<Parameter>], deciding: &[Option<usize>]) -> Vec<Assumption> {
     let of = |(scenario, group): (&Scenario, &Option<usize>)| {
-        group.map(|group| (scenario.groups[group].name.clone(), scenario.people(group), share_of_body(scenario, group)))
+        group.map(|group| (scenario.groups[group].name.clone(), scenario.people(group), share_of_body_text(scenario, group)))
     };
     let mut groups: Vec<(String, String, String)> = scenarios.iter().zip(deciding).filter_map(of).collect();
     groups.sort();
@@ -154,14 +154,14 @@ fn understanding_questions(scenarios: &[Scenario], numbers: &[Vec<Parameter>], d
         let [does, s] = if is_plural(&people) { ["do", ""] } else { ["does", "s"] };
         let ask = format!("How much of a request {does} the {people} understand?");
         let when = format!("the {people}{part} understand{s} {{}} of a request");
-        let question = question([ask, when], scenarios, &own, SHARE)?;
+        let question = build_assumption([ask, when], scenarios, &own, SHARE)?;
         Some(Assumption { asker: Asker::Member, ..question })
     };
     groups.into_iter().filter_map(asked).collect()
 }
 
 /// Which part of its body a group is that has others beside it: ` (two of the six)`.
-fn share_of_body(scenario: &Scenario, group: usize) -> String {
+fn share_of_body_text(scenario: &Scenario, group: usize) -> String {
     let has_it = |body: &&Body| body.groups.len() > 1 && body.groups.iter().any(|other| other.idx() == group);
     let all = scenario.bodies.iter().find(has_it).map(|body| body.members(&scenario.groups));
     let count = folkmoot_model::story::words::count;
@@ -169,7 +169,7 @@ fn share_of_body(scenario: &Scenario, group: usize) -> String {
 }
 
 /// A group that is small enough for every number of its members to be shown.
-const SMALL_GROUP: u32 = 5;
+const MAX_SMALL_GROUP_SIZE: u32 = 5;
 
 /// How many are dishonest, under every rule set that has such people: each number of a small group, else half and twice as many.
 fn insider_count_question(scenarios: &[Scenario]) -> Option<Assumption> {
@@ -182,7 +182,7 @@ fn insider_count_question(scenarios: &[Scenario]) -> Option<Assumption> {
     let (is_one_group, is_one_number) = (all.iter().all(|of| *of == all[0]), all.iter().all(|of| of.2 == seats));
     let least = all.iter().map(|of| of.1).min()?;
     let numbers: Vec<u32> =
-        if is_one_number && least <= SMALL_GROUP { (0..=least).collect() } else { vec![0, seats / 2, 2 * seats] };
+        if is_one_number && least <= MAX_SMALL_GROUP_SIZE { (0..=least).collect() } else { vec![0, seats / 2, 2 * seats] };
     let words = |n: u32| match n {
         0 => "none".to_owned(),
         _ if !is_one_number => MANY[usize::from(n > seats)].to_owned(),
@@ -282,7 +282,7 @@ mod tests {
         let (scenarios, numbers): (Vec<Scenario>, Vec<Vec<Parameter>>) =
             ["partnership", "board_approval"].map(read).into_iter().unzip();
         let groups = ["core", "strategic_partners"].map(|name| scenarios[0].groups.iter().position(|group| group.name == name));
-        let asked = understanding_questions(&scenarios, &numbers, &groups);
+        let asked = competence_questions(&scenarios, &numbers, &groups);
         let told: Vec<String> = asked.iter().map(|question| format!("{} {}", question.ask, question.when)).collect();
         assert_eq!(
             told,

@@ -52,16 +52,16 @@ pub struct End {
 
 /// A request as one rule set met it.
 struct DishonestProposal {
-    by: String,
+    proposer: String,
     cost: Money,
-    diverted: Money,
-    submitted: Tick,
-    arrival: u32,
+    diverted_amount: Money,
+    submitted_at: Tick,
+    arrival_number: u32,
     /// The rules that have dealt with it so far.
-    stages: Vec<String>,
+    stages_visited: Vec<String>,
     /// Who stopped it last.
     stopped_by: String,
-    end: Option<End>,
+    outcome: Option<End>,
 }
 
 /// Requests of one trial, by arrival.
@@ -89,7 +89,7 @@ pub fn find(request: &BriefRequest, stop: &AtomicBool) -> Result<Option<Attempt>
     for (replicate, by_rule_set) in met.iter().enumerate() {
         for (arrival, seen) in by_rule_set.iter().take(1).flatten() {
             let all: Vec<&DishonestProposal> = by_rule_set.iter().filter_map(|proposals| proposals.get(arrival)).collect();
-            let ends: Vec<End> = all.iter().filter_map(|seen| seen.end.clone()).collect();
+            let ends: Vec<End> = all.iter().filter_map(|seen| seen.outcome.clone()).collect();
             if ends.len() < scenarios.len() {
                 continue;
             }
@@ -100,16 +100,16 @@ pub fn find(request: &BriefRequest, stop: &AtomicBool) -> Result<Option<Attempt>
             let is_same = all.iter().all(|other| other.cost.0.abs_diff(seen.cost.0) * 50 <= seen.cost.0);
             if is_by_rules && is_same && ends.iter().any(|end| end.paid != ends[0].paid) {
                 let name = format!("{}-{}", sources[0], u64::from(*arrival) + 1);
-                let (by, cost, diverted) = (seen.by.clone(), seen.cost, seen.diverted);
+                let (by, cost, diverted) = (seen.proposer.clone(), seen.cost, seen.diverted_amount);
                 found.push(Attempt { replicate: replicate as u64, name, by, cost, diverted, often: 0.0, other_way: 0.0, ends });
             }
         }
     }
-    Ok(typical(found, &fates))
+    Ok(most_typical_attempt(found, &fates))
 }
 
 /// Of those that end as most do, the one whose days lie nearest to the medians, each rule set counted alike.
-fn typical(found: Vec<Attempt>, fates: &[Vec<bool>]) -> Option<Attempt> {
+fn most_typical_attempt(found: Vec<Attempt>, fates: &[Vec<bool>]) -> Option<Attempt> {
     let paid = |attempt: &Attempt| attempt.ends.iter().map(|end| end.paid).collect::<Vec<bool>>();
     let as_often = |as_paid: &Vec<bool>| found.iter().filter(|attempt| paid(attempt) == *as_paid).count();
     let usual = found.iter().map(paid).reduce(|one, other| if as_often(&other) > as_often(&one) { other } else { one })?;
@@ -147,7 +147,7 @@ fn dishonest_proposals(worker: &mut Worker, scenario: &Scenario, replicate: u64)
                     let source = &scenario.sources[world.proposals().source()[p.idx()].idx()];
                     let stage = &scenario.kinds[source.kind.idx()].route[stage.idx()];
                     let body = &scenario.bodies[stage.decider.body(source.body).unwrap_or(source.body).idx()];
-                    proposal.stages.push(stage_signature(scenario, stage, body));
+                    proposal.stages_visited.push(stage_signature(scenario, stage, body));
                     proposal.stopped_by = match ending {
                         Ending::Pass => continue,
                         Ending::Lapse => stage.mechanism.lapses_as().to_owned(),
@@ -155,20 +155,23 @@ fn dishonest_proposals(worker: &mut Worker, scenario: &Scenario, replicate: u64)
                     };
                 }
                 Event::Decided(p, outcome) => {
-                    let Some(DishonestProposal { submitted, stages, stopped_by, end, .. }) = seen.get_mut(&p) else { continue };
+                    let Some(DishonestProposal { submitted_at, stages_visited, stopped_by, outcome: end, .. }) = seen.get_mut(&p)
+                    else {
+                        continue;
+                    };
                     let paid = outcome == Outcome::Executed;
                     let why = if paid { String::new() } else { stopped_by.clone() };
-                    *end = Some(End { paid, days: since(*submitted), noticed: None, why, by: std::mem::take(stages) });
+                    *end = Some(End { paid, days: since(*submitted_at), noticed: None, why, by: std::mem::take(stages_visited) });
                 }
                 Event::Discovered(p) => {
-                    let Some(DishonestProposal { submitted, end: Some(end), .. }) = seen.get_mut(&p) else { continue };
-                    end.noticed = Some(since(*submitted));
+                    let Some(DishonestProposal { submitted_at, outcome: Some(end), .. }) = seen.get_mut(&p) else { continue };
+                    end.noticed = Some(since(*submitted_at));
                 }
                 _ => {}
             }
         }
     })?;
-    Some(seen.into_values().map(|proposal| (proposal.arrival, proposal)).collect())
+    Some(seen.into_values().map(|proposal| (proposal.arrival_number, proposal)).collect())
 }
 
 /// A rule and those who decide by it, so that the same gives the same text.
@@ -182,16 +185,16 @@ fn stage_signature(scenario: &Scenario, stage: &Stage, body: &Body) -> String {
 
 fn dishonest_proposal(world: &World, scenario: &Scenario, p: ProposalId, now: Tick) -> Option<DishonestProposal> {
     let (table, at) = (world.proposals(), p.idx());
-    let diverted = table.diverted()[at];
+    let diverted_amount = table.diverted()[at];
     let group = world.parties().group()[table.proposer()[at].idx()];
-    (diverted > Money(0)).then(|| DishonestProposal {
-        by: scenario.people(group.idx()),
+    (diverted_amount > Money(0)).then(|| DishonestProposal {
+        proposer: scenario.people(group.idx()),
         cost: table.cost()[at],
-        diverted,
-        submitted: now,
-        arrival: table.arrival()[at],
-        stages: Vec::new(),
+        diverted_amount,
+        submitted_at: now,
+        arrival_number: table.arrival()[at],
+        stages_visited: Vec::new(),
         stopped_by: String::new(),
-        end: None,
+        outcome: None,
     })
 }

@@ -134,10 +134,10 @@ pub fn bounds(found: &Paired) -> (f64, f64) {
 /// # Errors
 /// When the machine has no room for the runs.
 pub fn brief(request: &BriefRequest, stop: &AtomicBool, seen: &mut dyn FnMut(usize)) -> Result<Option<Brief>, Error> {
-    unless_interrupted(analyse(request, stop, seen))
+    unless_interrupted(analyse_rule_sets(request, stop, seen))
 }
 
-fn analyse(request: &BriefRequest, stop: &AtomicBool, seen: &mut dyn FnMut(usize)) -> Result<Brief, Halt> {
+fn analyse_rule_sets(request: &BriefRequest, stop: &AtomicBool, seen: &mut dyn FnMut(usize)) -> Result<Brief, Halt> {
     let runner = TrialRunner::new(request.scenarios, request.threads, stop);
     let first_day: Vec<Vec<[Option<f64>; 2]>> = request.scenarios.iter().map(final_say::first_day).collect();
     let deciding: Vec<Option<usize>> = first_day.iter().map(|groups| final_say::group_with_most_votes(groups)).collect();
@@ -150,16 +150,16 @@ fn analyse(request: &BriefRequest, stop: &AtomicBool, seen: &mut dyn FnMut(usize
     let (mut asked, mut reversals) = (Vec::new(), Vec::new());
     for question in questions {
         seen(all);
-        let (found, matters) = test_answers(&question, pair, request, &runner)?;
-        let steps = replies(&question, &found, (&trials, pair));
+        let (found, matters) = simulate_answers(&question, pair, request, &runner)?;
+        let steps = answer_results(&question, &found, (&trials, pair));
         let inquiry = Inquiry { ask: question.ask.clone(), when: question.when.clone(), asker: question.asker, steps };
-        reversals.extend(matters.then(|| find_switch(question, inquiry.steps.clone(), best)).flatten());
+        reversals.extend(matters.then(|| find_reversal(question, inquiry.steps.clone(), best)).flatten());
         asked.push(inquiry);
     }
     reversals.sort_by(|(a, _), (b, _)| a.asker.cmp(&b.asker).then(b.at_stake.total_cmp(&a.at_stake)));
-    let sought = reversals.iter().enumerate().filter(|(number, (switch, _))| is_sought(*number, switch, &trials));
+    let sought = reversals.iter().enumerate().filter(|(number, (switch, _))| needs_rule_change(*number, switch, &trials));
     let mut changes =
-        sought.map(|(number, (switch, supposed))| rule_change::find(request, best, (number, switch), supposed, &runner));
+        sought.map(|(number, (switch, supposed))| rule_change::find_best(request, best, (number, switch), supposed, &runner));
     let change = changes.find_map(Result::transpose).transpose()?;
     let attempt = example_proposal::find(request, stop)?;
     let switches = reversals.into_iter().map(|(switch, _)| switch).collect();
@@ -167,17 +167,17 @@ fn analyse(request: &BriefRequest, stop: &AtomicBool, seen: &mut dyn FnMut(usize
 }
 
 /// Switches for which a change of a rule is looked for.
-const MAX_SWITCHES_TO_REMOVE: usize = 2;
+const MAX_REVERSALS_TO_FIX: usize = 2;
 
 /// Whether a change is looked for that removes this switch: readers can judge it, and money hangs on it.
-fn is_sought(number: usize, switch: &Switch, trials: &Trials) -> bool {
-    number < MAX_SWITCHES_TO_REMOVE && switch.asker.is_no_modeller() && switch.at_stake > trials.matters(Row::Taken)
+fn needs_rule_change(number: usize, switch: &Switch, trials: &Trials) -> bool {
+    number < MAX_REVERSALS_TO_FIX && switch.asker.is_no_modeller() && switch.at_stake > trials.matters(Row::Taken)
 }
 
 impl Brief {
     /// The switches for which a change of a rule was looked for.
     pub fn sought(&self) -> impl Iterator<Item = &Switch> {
-        let is_sought = |(number, switch): &(usize, &Switch)| is_sought(*number, switch, &self.trials);
+        let is_sought = |(number, switch): &(usize, &Switch)| needs_rule_change(*number, switch, &self.trials);
         self.switches.iter().enumerate().filter(is_sought).map(|(_, switch)| switch)
     }
 }
@@ -190,7 +190,7 @@ const RECHECK_REPLICATES: u64 = 150;
 
 /// Runs each answer to a question, and adds replicates while any of them seems to reverse the recommendation or its saving.
 /// Returns the runs, and whether that is still so at the end.
-fn test_answers(
+fn simulate_answers(
     question: &Assumption,
     [best, next]: [usize; 2],
     request: &BriefRequest,
@@ -209,7 +209,7 @@ fn test_answers(
 }
 
 /// All answers to a question, in order; another choice counts only where it is surely better than that of the page.
-fn replies(question: &Assumption, found: &[Trials], (baseline, [best, next]): (&Trials, [usize; 2])) -> Vec<Reply> {
+fn answer_results(question: &Assumption, found: &[Trials], (baseline, [best, next]): (&Trials, [usize; 2])) -> Vec<Reply> {
     let step = |words: &str, assumed: bool, trials: &Trials| Reply {
         words: words.to_owned(),
         assumed,
@@ -225,7 +225,7 @@ fn replies(question: &Assumption, found: &[Trials], (baseline, [best, next]): (&
 }
 
 /// The question, if an answer turns the choice, and the rule sets with the nearest one that does.
-fn find_switch(question: Assumption, steps: Vec<Reply>, best: usize) -> Option<(Switch, Vec<Scenario>)> {
+fn find_reversal(question: Assumption, steps: Vec<Reply>, best: usize) -> Option<(Switch, Vec<Scenario>)> {
     let lost = |step: &Reply| step.taken(best) - step.taken(step.best);
     let Assumption { ask, when, asker, below, above, .. } = question;
     let assumed = below.len();

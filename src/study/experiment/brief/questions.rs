@@ -37,7 +37,7 @@ const fn modeller(ask: &'static str, when: &'static str, words: [&'static str; 2
     Question { asker: Asker::Modeller, ..member(ask, when, words, paths) }
 }
 
-const fn board(ask: &'static str, when: &'static str, words: [&'static str; 2], paths: &'static [&'static str]) -> Question {
+const fn for_board(ask: &'static str, when: &'static str, words: [&'static str; 2], paths: &'static [&'static str]) -> Question {
     Question { asker: Asker::Board, ..member(ask, when, words, paths) }
 }
 
@@ -45,10 +45,10 @@ pub const MUCH: [&str; 2] = ["half as much", "twice as much"];
 /// Told by its number, where all rule sets assume the same.
 pub const SHARE: [&str; 2] = ["#", "#"];
 pub const MANY: [&str; 2] = ["half as many", "twice as many"];
-const OFTEN: [&str; 2] = ["half as often", "twice as often"];
-const LONG: [&str; 2] = ["half as long", "twice as long"];
-const FAST: [&str; 2] = ["half as fast", "twice as fast"];
-const FAR: [&str; 2] = ["half as far", "twice as far"];
+const RATES: [&str; 2] = ["half as often", "twice as often"];
+const DURATIONS: [&str; 2] = ["half as long", "twice as long"];
+const SPEED_ANSWERS: [&str; 2] = ["half as fast", "twice as fast"];
+const DISTANCE_ANSWERS: [&str; 2] = ["half as far", "twice as far"];
 
 /// The questions. A number belongs to the first that claims it: spreads come first, or they would be moved with what spreads.
 #[rustfmt::skip]
@@ -61,13 +61,13 @@ pub const QUESTIONS: &[Question] = &[
         &["adversary.plan.*.self_deal.diverted"]),
     member("How often do the dishonest try?", "the dishonest try {}", ["twice as often", "half as often"],
         &["adversary.plan.*.self_deal.every"]),
-    member("How often do people find time to read a request?", "people find time to read a request {}", OFTEN,
+    member("How often do people find time to read a request?", "people find time to read a request {}", RATES,
         &["people.*.attention*", "cells.*.people.attention*"]),
     member("How well does everybody understand requests?", "everybody understands requests {}", ["half as well", "fully"],
         &["people.*.context*", "cells.*.people.context*"]),
     modeller("How much has to be wrong before somebody objects?", "{} has to be wrong before somebody objects", MUCH,
         &["people.*.theta*", "cells.*.people.theta*"]),
-    board("How many come to a meeting?", "{} come to a meeting", ["half as many", "nearly all"],
+    for_board("How many come to a meeting?", "{} come to a meeting", ["half as many", "nearly all"],
         &["bodies.*.meets.attendance", "cells.*.meets.attendance"]),
     member("How much work is proposed?", "{} work is proposed", MUCH,
         &["cells.*.work.arrivals", "proposals.*.arrivals"]),
@@ -77,7 +77,7 @@ pub const QUESTIONS: &[Question] = &[
         &["cells.*.work.merit*", "proposals.*.merit*", "adversary.merit*"]),
     member("How risky are the ideas?", "ideas are {}", ["half as risky", "twice as risky"],
         &["cells.*.work.risk*", "proposals.*.risk*", "adversary.risk*"]),
-    board("How much money is there?", "there is {} money", MUCH,
+    for_board("How much money is there?", "there is {} money", MUCH,
         &["people.*.pledge*", "cells.*.people.pledge*"]),
     member("In how many instalments do people pay?", "people pay in {} instalments", MANY,
         &["people.*.tranches.count", "cells.*.people.tranches.count"]),
@@ -93,9 +93,9 @@ pub const QUESTIONS: &[Question] = &[
         &["vigilance.materiality"]),
     modeller("How many requests do people expect to be dishonest?", "people expect {} requests to be dishonest", MANY,
         &["vigilance.suspicion"]),
-    member("How often does somebody who sees a theft tell others?", "somebody who sees a theft tells others {}", OFTEN,
+    member("How often does somebody who sees a theft tell others?", "somebody who sees a theft tells others {}", RATES,
         &["vigilance.candour"]),
-    modeller("How often is everybody wrong about the same thing?", "everybody is wrong about the same thing {}", OFTEN,
+    modeller("How often is everybody wrong about the same thing?", "everybody is wrong about the same thing {}", RATES,
         &["vigilance.shared_error"]),
     modeller("How much do losses move people?", "losses move people {}", MUCH,
         &["vigilance.reaction"]),
@@ -107,17 +107,17 @@ pub const QUESTIONS: &[Question] = &[
         &["feelings.delay_per_day"]),
     modeller("How much does it count that others have left?", "it counts {} that others have left", MUCH,
         &["feelings.contagion", "feelings.waiting"]),
-    modeller("How long do people remember that others have left?", "people remember {} that others have left", LONG,
+    modeller("How long do people remember that others have left?", "people remember {} that others have left", DURATIONS,
         &["feelings.memory"]),
     member("How much does it hurt to be overruled?", "being overruled hurts {}", MUCH,
         &["feelings.overruled"]),
-    modeller("How fast do people change their minds?", "people change their minds {}", FAST,
+    modeller("How fast do people change their minds?", "people change their minds {}", SPEED_ANSWERS,
         &["people.*.omega", "cells.*.people.omega", "value.trust_rate"]),
     modeller("How cautious are people?", "people are {}", ["half as cautious", "twice as cautious"],
         &["people.*.alpha", "people.*.rho", "people.*.tolerance", "cells.*.people.alpha", "cells.*.people.rho", "cells.*.people.tolerance"]),
     member("How much do people care where the organisation is heading?", "people care {} where the organisation is heading", MUCH,
         &["people.*.stake", "cells.*.people.stake", "feelings.distance"]),
-    modeller("How far ahead do leaders plan?", "leaders plan {} ahead", FAR,
+    modeller("How far ahead do leaders plan?", "leaders plan {} ahead", DISTANCE_ANSWERS,
         &["leverage.horizon"]),
     modeller("How much attention does an objection draw?", "an objection draws {} attention", MUCH,
         &["value.alarm"]),
@@ -125,7 +125,7 @@ pub const QUESTIONS: &[Question] = &[
         &["value.proof"]),
     modeller("How different from each other do people expect ideas to be?", "people expect ideas to differ {}", MUCH,
         &["value.prior_variance"]),
-    member("How fast do teams work?", "teams work {}", FAST,
+    member("How fast do teams work?", "teams work {}", SPEED_ANSWERS,
         &["cells.*.skill", "cells.*.motivation.base"]),
     member("How much does it discourage a team when others decide?", "it discourages a team {} when others decide", MUCH,
         &["cells.*.motivation*"]),
@@ -133,17 +133,17 @@ pub const QUESTIONS: &[Question] = &[
         &["cells.*.day_rate"]),
     modeller("How large is an ordinary piece of work?", "an ordinary piece of work is {}", ["half as large", "twice as large"],
         &["value.reference_cost"]),
-    modeller("How fast do teams and their purpose drift apart?", "teams and their purpose drift apart {}", FAST,
+    modeller("How fast do teams and their purpose drift apart?", "teams and their purpose drift apart {}", SPEED_ANSWERS,
         &["cells.*.drift", "space.purpose_drift", "space.step_noise"]),
     modeller("How well do others keep a team on course?", "others keep a team on course {}", ["half as well", "twice as well"],
         &["cells.*.pull_back"]),
     modeller("How much does a piece of work change the course?", "a piece of work changes the course {}", MUCH,
         &["space.step_share"]),
-    modeller("How far from its purpose does the organisation begin?", "the organisation begins {} from its purpose", FAR,
+    modeller("How far from its purpose does the organisation begin?", "the organisation begins {} from its purpose", DISTANCE_ANSWERS,
         &["space.course*", "space.purpose*"]),
     modeller("About how many things can people disagree?", "people can disagree about {} things", MANY,
         &["space.axes"]),
-    member("How long does a theft stay hidden?", "a theft stays hidden {}", LONG,
+    member("How long does a theft stay hidden?", "a theft stays hidden {}", DURATIONS,
         &["adversary.discovery"]),
     member("When do the dishonest begin?", "the dishonest begin {}", ["in half the time", "in twice the time"],
         &["adversary.plan.*.*.from", "adversary.plan.*.*.at"]),

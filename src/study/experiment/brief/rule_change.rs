@@ -25,7 +25,7 @@ pub struct Remedy {
 /// Finds the change that removes a switch at the shortest wait; `None` if no single change does.
 ///
 /// `switch` comes with its index, and `supposed` holds the rule sets under the other assumption.
-pub(super) fn find(
+pub(super) fn find_best(
     request: &BriefRequest,
     best: usize,
     (number, switch): (usize, &Switch),

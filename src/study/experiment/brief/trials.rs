@@ -43,7 +43,7 @@ impl Row {
         matches!(self, Row::Wait | Row::Long)
     }
 
-    fn metric(self) -> &'static str {
+    fn metric_id(self) -> &'static str {
         match self {
             Row::Taken => "money_diverted",
             Row::Paid => "harm_passed_share_adversary",
@@ -75,26 +75,27 @@ pub struct Trials {
 }
 
 /// The metric of the money that was paid in.
-const PAID_IN: &str = "money_paid_in";
+const PAID_IN_METRIC: &str = "money_paid_in";
 
 /// Runs the trials of a brief, which all measure the wait of the same kind of decision.
 pub(super) struct TrialRunner<'a> {
     wait: Option<(String, String)>,
-    threads: usize,
+    n_threads: usize,
     stop: &'a AtomicBool,
 }
 
 impl<'a> TrialRunner<'a> {
     pub fn new(rule_sets: &[Scenario], threads: usize, stop: &'a AtomicBool) -> Self {
-        TrialRunner { wait: wait_of_changed_kind(rule_sets), threads, stop }
+        TrialRunner { wait: changed_wait_metric(rule_sets), n_threads: threads, stop }
     }
 
     pub fn run<'s>(&self, scenarios: impl IntoIterator<Item = &'s Scenario>, replicates: Range<u64>) -> Result<Trials, Halt> {
         let scenarios = Vec::from_iter(scenarios);
-        let decisive_ids: Vec<Vec<String>> = scenarios.iter().copied().map(decisive_ids).collect();
-        let common = Row::ALL.map(Row::metric).into_iter().chain([PAID_IN]).chain(self.wait.as_ref().map(|(_, id)| id.as_str()));
+        let decisive_ids: Vec<Vec<String>> = scenarios.iter().copied().map(decisive_metric_ids).collect();
+        let common =
+            Row::ALL.map(Row::metric_id).into_iter().chain([PAID_IN_METRIC]).chain(self.wait.as_ref().map(|(_, id)| id.as_str()));
         let metrics: Vec<String> = common.map(str::to_owned).chain(BTreeSet::from_iter(decisive_ids.concat())).collect();
-        let evaluator = Evaluator { metrics: &metrics, threads: self.threads, stop: self.stop };
+        let evaluator = Evaluator { metrics: &metrics, threads: self.n_threads, stop: self.stop };
         let mut samples = evaluator.run(scenarios.clone(), replicates, || ())?;
         samples.iter_mut().zip(scenarios).for_each(|(sample, scenario)| convert_to_rows(sample, scenario, self.wait.as_ref()));
         Ok(Trials { samples, decisive_ids, wait: self.wait.clone() })
@@ -133,7 +134,7 @@ impl Trials {
 
     /// The values of a row under a rule set, of those trials that have one.
     pub fn values(&self, set: usize, row: Row) -> Vec<f64> {
-        self.samples[set].values(row.metric())
+        self.samples[set].values(row.metric_id())
     }
 
     /// The value of a row in a trial under a rule set.
@@ -143,18 +144,18 @@ impl Trials {
 
     /// What is typical of them: the mean, of waits the middle one; `None` without any.
     pub fn typical(&self, set: usize, row: Row) -> Option<f64> {
-        typical(row, self.values(set, row))
+        mean_or_median(row, self.values(set, row))
     }
 
     /// What is typical of all rows over these trials, by rule set.
     pub fn means(&self, trials: impl Iterator<Item = usize> + Clone) -> Vec<Means> {
         let values = |set, row| trials.clone().filter_map(|trial| self.value(set, trial, row)).collect();
-        (0..self.sets()).map(|set| Row::ALL.map(|row| typical(row, values(set, row)))).collect()
+        (0..self.sets()).map(|set| Row::ALL.map(|row| mean_or_median(row, values(set, row)))).collect()
     }
 
     /// Mean money that was paid in under a rule set.
     pub fn paid_in(&self, set: usize) -> f64 {
-        mean(&self.samples[set].column(PAID_IN).map(Option::unwrap_or_default).collect::<Vec<f64>>()).unwrap_or(0.0)
+        mean(&self.samples[set].column(PAID_IN_METRIC).map(Option::unwrap_or_default).collect::<Vec<f64>>()).unwrap_or(0.0)
     }
 
     /// Mean share of decisions that would have gone another way without a group, by its number; `None` where no trial has a value.
@@ -164,12 +165,12 @@ impl Trials {
 
     /// The second rule set less the first, trial by trial; `None` where no trial has a value under both.
     pub fn apart(&self, row: Row, [a, b]: [usize; 2]) -> Option<Paired> {
-        self.samples[a].difference(&self.samples[b], row.metric(), Kind::Mean, super::LEVEL)
+        self.samples[a].difference(&self.samples[b], row.metric_id(), Kind::Mean, super::LEVEL)
     }
 }
 
 /// The mean; of waits the middle one, which a few organisations that stand still do not move.
-fn typical(row: Row, mut values: Vec<f64>) -> Option<f64> {
+fn mean_or_median(row: Row, mut values: Vec<f64>) -> Option<f64> {
     if !row.is_wait() {
         return mean(&values);
     }
@@ -178,7 +179,7 @@ fn typical(row: Row, mut values: Vec<f64>) -> Option<f64> {
 }
 
 /// Returns the name of the only kind of decision whose route differs between the scenarios, and the id of its wait.
-fn wait_of_changed_kind(scenarios: &[Scenario]) -> Option<(String, String)> {
+fn changed_wait_metric(scenarios: &[Scenario]) -> Option<(String, String)> {
     let route = |set: usize, name: &str| scenarios[set].kinds.iter().find(|kind| kind.name == name).map(|kind| &kind.route);
     let mut waits = folkmoot_model::metrics::waits_by_kind(&Vec::from_iter(scenarios));
     waits.retain(|(kind, _)| (1..scenarios.len()).any(|set| route(set, kind) != route(0, kind)));
@@ -186,7 +187,7 @@ fn wait_of_changed_kind(scenarios: &[Scenario]) -> Option<(String, String)> {
 }
 
 /// Returns, by group, the id of the metric of how often the group was decisive.
-fn decisive_ids(scenario: &Scenario) -> Vec<String> {
+fn decisive_metric_ids(scenario: &Scenario) -> Vec<String> {
     scenario.groups.iter().map(|group| format!("decisive_share_{}", snake_case(&group.name))).collect()
 }
 

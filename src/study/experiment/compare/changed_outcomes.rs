@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Change {
     /// How proposals left their route under each; `None` for still open at the end.
-    #[serde(serialize_with = "write_outcomes", deserialize_with = "read_outcomes")]
+    #[serde(serialize_with = "serialize_outcomes", deserialize_with = "deserialize_outcomes")]
     pub outcomes: [Option<Outcome>; 2],
     /// Where their ways first parted, in words, under each.
     pub parted: [String; 2],
@@ -63,7 +63,7 @@ impl Changes {
             self.matched += 1;
             if fate.outcome != counterpart.outcome {
                 self.changed += 1;
-                self.note(replicate, scenarios, [fate, counterpart]);
+                self.record_change(replicate, scenarios, [fate, counterpart]);
             }
         }
     }
@@ -78,12 +78,12 @@ impl Changes {
         self.submitted = [0, 1].map(|side| self.submitted[side] + later.submitted[side]);
         self.matched += later.matched;
         self.changed += later.changed;
-        later.kinds.into_iter().for_each(|change| self.add_kind(change));
+        later.kinds.into_iter().for_each(|change| self.merge_by_kind(change));
     }
 
     /// Adds a change to those of its kind, whose example stays.
-    fn add_kind(&mut self, change: Change) {
-        match self.kinds.binary_search_by(|known| known.key().cmp(&change.key())) {
+    fn merge_by_kind(&mut self, change: Change) {
+        match self.kinds.binary_search_by(|known| known.grouping_key().cmp(&change.grouping_key())) {
             Ok(at) => {
                 self.kinds[at].n += change.n;
                 self.kinds[at].harmful += change.harmful;
@@ -99,8 +99,8 @@ impl Changes {
         kinds
     }
 
-    fn note(&mut self, replicate: u64, scenarios: [&Scenario; 2], fates: [&Fate; 2]) {
-        let at = (0..).find(|&at| diverge_at(scenarios, fates, at)).expect("ways end, and then nothing is left to differ");
+    fn record_change(&mut self, replicate: u64, scenarios: [&Scenario; 2], fates: [&Fate; 2]) {
+        let at = (0..).find(|&at| diverges_at_stage(scenarios, fates, at)).expect("ways end, and then nothing is left to differ");
         let side = |which: usize| {
             let (scenario, fate) = (scenarios[which], fates[which]);
             let Some(passage) = fate.passages.get(at) else {
@@ -108,7 +108,7 @@ impl Changes {
                 let rest = fate.outcome.map_or("not decided by the end", words::outcome);
                 return [rest, rest].map(str::to_owned);
             };
-            let stage = stage(scenario, fate, passage);
+            let stage = stage_of_passage(scenario, fate, passage);
             let told = ended(scenario, stage, &passage.tally, passage.ending, passage.at);
             [
                 format!("stage {}: {}", stage.name, stage.mechanism.outcome(passage.ending)),
@@ -117,7 +117,7 @@ impl Changes {
         };
         let ([a, told_a], [b, told_b]) = (side(0), side(1));
         let proposal = format!("{}-{}", scenarios[0].sources[fates[0].source.idx()].name, u64::from(fates[0].arrival) + 1);
-        self.add_kind(Change {
+        self.merge_by_kind(Change {
             outcomes: fates.map(|fate| fate.outcome),
             parted: [a, b],
             n: 1,
@@ -129,39 +129,39 @@ impl Changes {
 
 impl Change {
     /// What tells kinds of change apart.
-    fn key(&self) -> ([&str; 2], &[String; 2]) {
-        (self.outcomes.map(word), &self.parted)
+    fn grouping_key(&self) -> ([&str; 2], &[String; 2]) {
+        (self.outcomes.map(outcome_label), &self.parted)
     }
 }
 
 /// How a proposal left its route, in a word.
-fn word(outcome: Option<Outcome>) -> &'static str {
+fn outcome_label(outcome: Option<Outcome>) -> &'static str {
     outcome.map_or("open", outcome_word)
 }
 
-fn write_outcomes<S: Serializer>(outcomes: &[Option<Outcome>; 2], to: S) -> Result<S::Ok, S::Error> {
-    outcomes.map(word).serialize(to)
+fn serialize_outcomes<S: Serializer>(outcomes: &[Option<Outcome>; 2], to: S) -> Result<S::Ok, S::Error> {
+    outcomes.map(outcome_label).serialize(to)
 }
 
-fn read_outcomes<'de, D: Deserializer<'de>>(from: D) -> Result<[Option<Outcome>; 2], D::Error> {
-    const ALL: [Outcome; 5] = [Outcome::Executed, Outcome::Unfunded, Outcome::Rejected, Outcome::Lapsed, Outcome::Withdrawn];
-    let known = |text: &String| ALL.into_iter().map(Some).chain([None]).find(|outcome| word(*outcome) == text);
+fn deserialize_outcomes<'de, D: Deserializer<'de>>(from: D) -> Result<[Option<Outcome>; 2], D::Error> {
+    const OUTCOMES: [Outcome; 5] = [Outcome::Executed, Outcome::Unfunded, Outcome::Rejected, Outcome::Lapsed, Outcome::Withdrawn];
+    let known = |text: &String| OUTCOMES.into_iter().map(Some).chain([None]).find(|outcome| outcome_label(*outcome) == text);
     let [one, other] = <[String; 2]>::deserialize(from)?;
     let both = known(&one).zip(known(&other)).ok_or_else(|| D::Error::custom("expected how proposals leave their route"))?;
     Ok(both.into())
 }
 
 /// Whether two ways part at their `at`-th stage, or end there.
-fn diverge_at(scenarios: [&Scenario; 2], fates: [&Fate; 2], at: usize) -> bool {
+fn diverges_at_stage(scenarios: [&Scenario; 2], fates: [&Fate; 2], at: usize) -> bool {
     let name = |which: usize| {
         let (scenario, fate) = (scenarios[which], fates[which]);
-        fate.passages.get(at).map(|passage| (stage(scenario, fate, passage).name.as_str(), passage.ending))
+        fate.passages.get(at).map(|passage| (stage_of_passage(scenario, fate, passage).name.as_str(), passage.ending))
     };
     let (one, other) = (name(0), name(1));
     one != other || one.is_none()
 }
 
-fn stage<'s>(scenario: &'s Scenario, fate: &Fate, passage: &Passage) -> &'s folkmoot_base::rules::Stage {
+fn stage_of_passage<'s>(scenario: &'s Scenario, fate: &Fate, passage: &Passage) -> &'s folkmoot_base::rules::Stage {
     let kind = scenario.sources[fate.source.idx()].kind;
     &scenario.kinds[kind.idx()].route[passage.stage.idx()]
 }

@@ -17,7 +17,7 @@ impl Contest<'_> {
             let has_all = round.runs.iter().all(|(_, values)| values.len() == self.metrics.len());
             has_all && round.replicate == replicate && round.runs.len() == n && round.changes.len() == n * (n - 1) / 2
         };
-        let subject = Subject { file: CHECKPOINT, noun: "comparison", head: head(self) };
+        let subject = Subject { file: CHECKPOINT, noun: "comparison", head: comparison_identity(self) };
         let (checkpoint, mut rounds) = Checkpoint::open(folder, &subject, resume, fits)?;
         for round in &mut rounds {
             round.changes.iter_mut().for_each(|changes| changes.set_run(round.replicate));
@@ -27,7 +27,7 @@ impl Contest<'_> {
 }
 
 /// What is compared, so that no other comparison goes on with it.
-fn head(contest: &Contest) -> String {
+fn comparison_identity(contest: &Contest) -> String {
     let points = contest.scenarios.iter().map(|scenario| Identity::of(&scenario.resolved).scenario);
     let parts: Vec<String> = points.chain(contest.metrics.iter().cloned()).chain([MODEL_VERSION.to_owned()]).collect();
     format!("{{\"compares\":\"{}\"}}", sha256(parts.join("\n").as_bytes()))
@@ -40,16 +40,16 @@ pub mod bits {
 
     type RunLine<T> = (Status, Vec<Option<T>>);
 
-    fn each<T: Copy, U>(runs: &[RunLine<T>], change: fn(T) -> U) -> Vec<RunLine<U>> {
+    fn map_run_values<T: Copy, U>(runs: &[RunLine<T>], change: fn(T) -> U) -> Vec<RunLine<U>> {
         runs.iter().map(|(status, values)| (*status, values.iter().map(|value| value.map(change)).collect())).collect()
     }
 
     pub fn serialize<S: Serializer>(runs: &[RunLine<f64>], to: S) -> Result<S::Ok, S::Error> {
-        each(runs, f64::to_bits).serialize(to)
+        map_run_values(runs, f64::to_bits).serialize(to)
     }
 
     pub fn deserialize<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<RunLine<f64>>, D::Error> {
-        Vec::deserialize(from).map(|runs| each(&runs, f64::from_bits))
+        Vec::deserialize(from).map(|runs| map_run_values(&runs, f64::from_bits))
     }
 }
 

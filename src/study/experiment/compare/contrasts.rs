@@ -3,7 +3,7 @@
 
 use super::Comparison;
 use crate::error::Error;
-use crate::export::answers::paired;
+use crate::export::answers::paired_difference_cells;
 use crate::folder::{Folder, WITHOUT, cell, columns, table};
 use folkmoot_base::stats::{Interval, Method, Paired};
 
@@ -14,7 +14,7 @@ pub fn contrasts(verdict: &Comparison, labels: &[&str]) -> Vec<u8> {
             let standing = &verdict.standings[contrast.metric];
             let mut row = pair.of.map(|which| labels[which].to_owned()).to_vec();
             row.extend([standing.metric.id.clone(), columns::unit(standing.metric.unit).to_owned()]);
-            let [difference, probable] = paired(contrast.paired, contrast.p_holm);
+            let [difference, probable] = paired_difference_cells(contrast.paired, contrast.p_holm);
             let interval = contrast.paired.and_then(|paired| paired.interval);
             row.extend(difference);
             row.push(interval.map_or_else(String::new, |interval| interval.method.name().to_owned()));
@@ -32,13 +32,13 @@ pub fn contrasts(verdict: &Comparison, labels: &[&str]) -> Vec<u8> {
 /// When the table is not there or is no such table.
 pub fn differences(folder: &Folder) -> Result<Vec<(String, Paired)>, Error> {
     let mut found = Vec::new();
-    let take = |row: &csv::StringRecord| found.extend(read_paired(row).map(|paired| (row[2].to_owned(), paired)));
+    let take = |row: &csv::StringRecord| found.extend(parse_paired_row(row).map(|paired| (row[2].to_owned(), paired)));
     table::each_row(&folder.path().join(WITHOUT), take)?;
     Ok(found)
 }
 
 /// What a row says; `None` where no run has a value under both.
-fn read_paired(row: &csv::StringRecord) -> Option<Paired> {
+fn parse_paired_row(row: &csv::StringRecord) -> Option<Paired> {
     let number = |place: usize| row.get(place)?.parse::<f64>().ok();
     let method = Method::ALL.into_iter().find(|method| row.get(10) == Some(method.name()));
     let interval = method.and_then(|method| Some(Interval { low: number(8)?, high: number(9)?, method }));

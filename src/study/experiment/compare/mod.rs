@@ -110,15 +110,15 @@ pub fn compare(
     let worker = || {
         let mut workers: Vec<Worker> =
             scenarios.iter().map(|scenario| Worker::new(scenario, stop).with_metrics(contest.metrics)).collect();
-        move |replicate| run_round(scenarios, &mut workers, replicate)
+        move |replicate| run_paired_replicate(scenarios, &mut workers, replicate)
     };
     let bytes = scenarios.iter().map(|scenario| scenario.demand.bytes()).sum();
     let pool = Pool::start(contest.threads, contest.replicates, bytes, stop)?;
-    unless_interrupted(compare_rounds(contest, before, &pool, worker, keep))
+    unless_interrupted(run_and_compare(contest, before, &pool, worker, keep))
 }
 
 /// Runs the replicates that follow the saved rounds in `before`, and compares the rule sets over all of them.
-pub(super) fn compare_rounds<W: FnMut(u64) -> Option<Heat>>(
+pub(super) fn run_and_compare<W: FnMut(u64) -> Option<Heat>>(
     contest: &Contest,
     before: Vec<Heat>,
     pool: &Pool,
@@ -153,12 +153,12 @@ pub(super) fn compare_rounds<W: FnMut(u64) -> Option<Heat>>(
     let family: Vec<Option<Paired>> = pairs.iter().flat_map(|pair| &pair.contrasts).map(|contrast| contrast.paired).collect();
     let contrasts = pairs.iter_mut().flat_map(|pair| &mut pair.contrasts);
     contrasts.zip(holm_adjusted(&family)).for_each(|(contrast, p_holm)| contrast.p_holm = p_holm);
-    let standings = metrics.into_iter().map(|metric| scores(metric, &samples)).collect();
+    let standings = metrics.into_iter().map(|metric| score_rule_sets(metric, &samples)).collect();
     Ok(Comparison { standings, pairs, failed: samples.iter().map(Sample::n_failed).collect() })
 }
 
 /// Runs a replicate of every rule set; `None` if one was given up.
-fn run_round(scenarios: &[Scenario], workers: &mut [Worker], replicate: u64) -> Option<Heat> {
+fn run_paired_replicate(scenarios: &[Scenario], workers: &mut [Worker], replicate: u64) -> Option<Heat> {
     let one = |worker: &mut Worker| {
         let mut fates = Fates::default();
         let run = worker.run_watched(replicate, &mut |world, events| fates.see(world, events))?;
@@ -181,7 +181,7 @@ fn all_pairs(n: usize) -> impl Iterator<Item = [usize; 2]> {
     (0..n).flat_map(move |a| (a + 1..n).map(move |b| [a, b]))
 }
 
-fn scores(metric: Column, samples: &[Sample]) -> Scores {
+fn score_rule_sets(metric: Column, samples: &[Sample]) -> Scores {
     let columns: Vec<Vec<Option<f64>>> = samples.iter().map(|sample| sample.column(&metric.id).collect()).collect();
     let complete: Vec<usize> = (0..columns[0].len()).filter(|&run| columns.iter().all(|column| column[run].is_some())).collect();
     let rows: Vec<Vec<f64>> = columns.iter().map(|column| complete.iter().filter_map(|&run| column[run]).collect()).collect();

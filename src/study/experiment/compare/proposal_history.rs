@@ -37,7 +37,7 @@ pub struct Fate {
 /// Listens to one run.
 #[derive(Default)]
 pub struct Fates {
-    tallies: Tallies,
+    vote_tallies: Tallies,
     /// What became of proposals, in order of submission.
     pub all: Vec<Fate>,
 }
@@ -47,11 +47,11 @@ impl Fates {
     pub fn see(&mut self, world: &World, events: &[Event]) {
         let now = Tick(world.now().0.saturating_sub(1));
         for event in events {
-            self.tallies.see(now, event, world.closings());
+            self.vote_tallies.see(now, event, world.closings());
             match *event {
-                Event::Submitted(p) => self.all.push(new_fate(world, p)),
+                Event::Submitted(p) => self.all.push(new_proposal_history(world, p)),
                 Event::StageEnded(p, stage, ending) => {
-                    let tally = self.tallies.of(p).clone();
+                    let tally = self.vote_tallies.of(p).clone();
                     self.all[p.idx()].passages.push(Passage { stage, ending, at: now, tally });
                 }
                 Event::Decided(p, outcome) => self.all[p.idx()].outcome = Some(outcome),
@@ -61,7 +61,7 @@ impl Fates {
     }
 }
 
-fn new_fate(world: &World, p: ProposalId) -> Fate {
+fn new_proposal_history(world: &World, p: ProposalId) -> Fate {
     let (table, at) = (world.proposals(), p.idx());
     let harmful = table.worth()[at] < 0.0;
     Fate { source: table.source()[at], arrival: table.arrival()[at], harmful, passages: Vec::new(), outcome: None }

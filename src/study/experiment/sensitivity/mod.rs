@@ -129,7 +129,7 @@ pub fn sensitivity(folder: &Path, metrics: &[String]) -> Result<Sensitivity, Err
             left_out.push((metric.id.clone(), why));
             continue;
         }
-        findings.extend(provenance.groups.iter().map(|group| finding(&swept, &provenance, group, points, metric)));
+        findings.extend(provenance.groups.iter().map(|group| analyse_metric(&swept, &provenance, group, points, metric)));
     }
     if findings.is_empty() {
         let hint = "`--metric ID` selects another metric; `columns.csv` lists them";
@@ -189,7 +189,7 @@ fn reason_to_skip(points: &[Cell]) -> Option<String> {
 }
 
 /// What a metric depends on in rows that belong together; `points` holds its values at each point.
-fn finding(swept: &SweepTables, provenance: &Provenance, group: &Group, points: &[Cell], metric: &Column) -> Dependence {
+fn analyse_metric(swept: &SweepTables, provenance: &Provenance, group: &Group, points: &[Cell], metric: &Column) -> Dependence {
     let dice = Dice::new(swept.manifest.seed, 0);
     let luck = Luck { dice: &dice, subject: Key::of(&metric.id) };
     let of_rows: Vec<usize> = group.rows.iter().map(|&row| swept.rows[row]).collect();
@@ -198,7 +198,7 @@ fn finding(swept: &SweepTables, provenance: &Provenance, group: &Group, points: 
         Way::Walks(samples) => (stats::morris(samples, &outcomes, luck), Vec::new()),
         Way::Blocks => (stats::sobol(provenance.inputs.len(), &outcomes, luck), Vec::new()),
         Way::Given => {
-            let input = |&axis: &usize| input(of_rows.iter().map(|&point| swept.values(point)[axis].as_str()).collect());
+            let input = |&axis: &usize| parse_input(of_rows.iter().map(|&point| swept.values(point)[axis].as_str()).collect());
             let inputs: Vec<Input> = provenance.inputs.iter().map(input).collect();
             let replicates = outcomes.iter().map(|cell| cell.iter().flatten().count()).min().unwrap_or(0);
             let crossing = swept.tables.crossing(&of_rows, replicates);
@@ -206,7 +206,7 @@ fn finding(swept: &SweepTables, provenance: &Provenance, group: &Group, points: 
         }
     };
     estimates.extend(stats::noise(&outcomes));
-    let ranking = ranking(&estimates, provenance.inputs.len());
+    let ranking = rank_inputs(&estimates, provenance.inputs.len());
     // Several rows may be one point.
     let there: BTreeSet<usize> = of_rows.into_iter().collect();
     let known = there.iter().map(|&point| points[point].iter().flatten().count()).sum();
@@ -215,7 +215,7 @@ fn finding(swept: &SweepTables, provenance: &Provenance, group: &Group, points: 
 }
 
 /// The values of an input: numbers where all are, words otherwise, numbered in order of appearance.
-fn input<'v>(values: Vec<&'v str>) -> Input {
+fn parse_input<'v>(values: Vec<&'v str>) -> Input {
     let numbers: Option<Vec<f64>> = values.iter().map(|value| number(value)).collect();
     if let Some(numbers) = numbers {
         return Input::Numbers(numbers);
@@ -231,7 +231,7 @@ fn input<'v>(values: Vec<&'v str>) -> Input {
 }
 
 /// Inputs by their ranking measure, the largest first; in the order of the experiment where they are alike.
-fn ranking(estimates: &[Estimate], inputs: usize) -> Vec<usize> {
+fn rank_inputs(estimates: &[Estimate], inputs: usize) -> Vec<usize> {
     let value = |input| Some((input, estimates.iter().find(|one| one.input == Some(input) && one.measure.ranks())?.value));
     let mut ranked: Vec<(usize, f64)> = (0..inputs).filter_map(value).collect();
     ranked.sort_by(|a, b| b.1.total_cmp(&a.1));

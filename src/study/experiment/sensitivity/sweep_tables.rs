@@ -24,7 +24,7 @@ impl SweepTables {
     /// # Errors
     /// When the folder holds no finished sweep, or a table of it cannot be read.
     pub fn read(folder: &Path) -> Result<SweepTables, Error> {
-        let manifest = finished(folder)?;
+        let manifest = read_finished_manifest(folder)?;
         let tables = Tables::open(folder, &[])?;
         let rows = tables.design()?;
         Ok(SweepTables { folder: folder.to_owned(), manifest, tables, rows })
@@ -37,7 +37,7 @@ impl SweepTables {
 }
 
 /// The manifest of a folder with all of a sweep.
-fn finished(folder: &Path) -> Result<Manifest, Error> {
+fn read_finished_manifest(folder: &Path) -> Result<Manifest, Error> {
     let refuse = |found: &str, hint: &str| Err(refusal(folder, found, "a finished sweep", hint));
     let Some(manifest) = Manifest::read(folder)? else {
         return refuse("no manifest.json written by Folkmoot", "`folkmoot sweep EXPERIMENT` makes one");

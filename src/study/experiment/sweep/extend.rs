@@ -30,7 +30,7 @@ pub fn extend(folder: &Folder, plan: &Plan, before: &Manifest) -> Result<(), Err
     }
     if finished {
         folder.refuse_changed(!before.fits(folder.path())?)?;
-    } else if !cut_to_whole_rows(folder, before)? {
+    } else if !truncate_partial_rows(folder, before)? {
         let found = "an unfinished sweep whose stored experiment is missing or changed";
         return refuse(found, "a partial run of this experiment", "only the command that started the sweep can resume it");
     }
@@ -50,7 +50,7 @@ fn stored_stopping_rule(folder: &Folder) -> Option<Replicates> {
 }
 
 /// Cuts the rows of an unfinished sweep to those that are whole, as its own experiment says; `false` if that is not there.
-fn cut_to_whole_rows(folder: &Folder, before: &Manifest) -> Result<bool, Error> {
+fn truncate_partial_rows(folder: &Folder, before: &Manifest) -> Result<bool, Error> {
     let plan = Plan::load(&folder.path().join(EXPERIMENT), Instead::default()).ok();
     let Some(plan) = plan.filter(|plan| plan.hash == before.scenario_hash) else { return Ok(false) };
     let plan = stored::with_stored_columns(&plan, folder.path())?.unwrap_or(plan);

@@ -13,11 +13,11 @@ const MIN_BUFFER_BYTES: usize = 16 << 10;
 pub struct LineReader {
     path: PathBuf,
     /// Where the next piece begins, in the file.
-    at: u64,
+    file_offset: u64,
     /// The piece at hand.
     buffer: Vec<u8>,
     /// Where the next line begins in it.
-    from: usize,
+    line_start: usize,
     chunk_bytes: usize,
 }
 
@@ -29,7 +29,7 @@ impl LineReader {
     pub fn of(tables: &[PathBuf], header: &str) -> Result<Vec<LineReader>, Error> {
         let chunk_bytes = (TOTAL_BUFFER_BYTES / tables.len().max(1)).max(MIN_BUFFER_BYTES);
         let open = |path: &PathBuf| {
-            let mut lines = LineReader { path: path.clone(), at: 0, buffer: Vec::new(), from: 0, chunk_bytes };
+            let mut lines = LineReader { path: path.clone(), file_offset: 0, buffer: Vec::new(), line_start: 0, chunk_bytes };
             if lines.next().map_err(Error::io("read", path))? != Some(header.as_bytes()) {
                 let hint = "run the shard again with `--force`";
                 return Err(refusal(path, "rows with other columns", "rows of this experiment", hint));
@@ -41,23 +41,23 @@ impl LineReader {
 
     /// The next line with its end; `None` after the last.
     pub fn next(&mut self) -> io::Result<Option<&[u8]>> {
-        let mut length = first_line_length(&self.buffer[self.from..])?;
-        while length.is_none() && self.fill()? {
-            length = first_line_length(&self.buffer[self.from..])?;
+        let mut length = first_line_length(&self.buffer[self.line_start..])?;
+        while length.is_none() && self.refill_buffer()? {
+            length = first_line_length(&self.buffer[self.line_start..])?;
         }
         let Some(length) = length else { return Ok(None) };
-        self.from += length;
-        Ok(Some(&self.buffer[self.from - length..self.from]))
+        self.line_start += length;
+        Ok(Some(&self.buffer[self.line_start - length..self.line_start]))
     }
 
     /// Reads on behind what is left of the piece at hand; `false` at the end of the file.
-    fn fill(&mut self) -> io::Result<bool> {
-        self.buffer.drain(..self.from);
-        self.from = 0;
+    fn refill_buffer(&mut self) -> io::Result<bool> {
+        self.buffer.drain(..self.line_start);
+        self.line_start = 0;
         let mut file = File::open(&self.path)?;
-        file.seek(SeekFrom::Start(self.at))?;
+        file.seek(SeekFrom::Start(self.file_offset))?;
         let read = file.take(self.chunk_bytes as u64).read_to_end(&mut self.buffer)?;
-        self.at += read as u64;
+        self.file_offset += read as u64;
         Ok(read > 0)
     }
 }

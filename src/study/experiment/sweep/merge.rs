@@ -39,24 +39,24 @@ pub fn merge(parts: &Parts, (rows, schedule): RowWriter, watch: &mut RunContext)
     let target = schedule.target();
     loop {
         let round = schedule.round().clone();
-        readers.lock().next = 0;
+        readers.lock().next_batch = 0;
         // A batch is a block of rows, if one begins with the round.
         let (size, aligned) = (layout.rows_of_block() as u64, rows.at_block());
         let worker = || {
             let (readers, round, layout) = (&readers, &round, &layout);
             let jobs = move |at: u64| at * size..round.len().min((at + 1) * size);
             move |at: u64| {
-                let batch = readers.take((layout, parts, round), at, jobs(at));
-                Some(batch.and_then(|batch| batch.read((layout, parts), target, aligned)))
+                let batch = readers.take_batch_in_turn((layout, parts, round), at, jobs(at));
+                Some(batch.and_then(|batch| batch.parse_rows((layout, parts), target, aligned)))
             }
         };
         let report = &mut *watch.report;
         let batches = round.len().div_ceil(size);
-        let taken = in_order_within(MAX_PENDING_BATCHES, 0..batches, watch.pool, worker, |batch: Result<Chunk, Error>| {
-            let Chunk { entries, targets } = batch?;
-            rows.append_all(&entries)?;
-            for (at, run) in entries.heads.iter().enumerate() {
-                schedule.see(run.point, targets.get(at).copied().filter(|value| !value.is_nan()));
+        let taken = in_order_within(MAX_PENDING_BATCHES, 0..batches, watch.pool, worker, |batch: Result<ParsedRows, Error>| {
+            let ParsedRows { run_entries, target_values } = batch?;
+            rows.append_all(&run_entries)?;
+            for (at, run) in run_entries.heads.iter().enumerate() {
+                schedule.see(run.point, target_values.get(at).copied().filter(|value| !value.is_nan()));
                 report(Progress::New(run));
             }
             Ok::<(), Error>(())
@@ -72,44 +72,48 @@ pub fn merge(parts: &Parts, (rows, schedule): RowWriter, watch: &mut RunContext)
 
 /// The readers of the parts, used by one thread after the other in the order of the batches.
 struct ShardReaders {
-    state: Mutex<MergeState>,
-    changed: Condvar,
+    merge_state: Mutex<MergeState>,
+    turn_changed: Condvar,
 }
 
 struct MergeState {
     /// The batch whose turn it is.
-    next: u64,
+    next_batch: u64,
     /// Whether each part has whole points.
-    whole_points: bool,
-    parts: Vec<LineReader>,
+    is_sharded_by_point: bool,
+    run_readers: Vec<LineReader>,
     /// Their rows at reporting dates, if there are any.
-    dated: Vec<LineReader>,
+    dated_row_readers: Vec<LineReader>,
 }
 
 impl ShardReaders {
-    fn new(whole_points: bool, parts: Vec<LineReader>, dated: Vec<LineReader>) -> ShardReaders {
-        ShardReaders { state: Mutex::new(MergeState { next: 0, whole_points, parts, dated }), changed: Condvar::new() }
+    fn new(is_sharded_by_point: bool, run_readers: Vec<LineReader>, dated_row_readers: Vec<LineReader>) -> ShardReaders {
+        ShardReaders {
+            merge_state: Mutex::new(MergeState { next_batch: 0, is_sharded_by_point, run_readers, dated_row_readers }),
+            turn_changed: Condvar::new(),
+        }
     }
 
     /// A panic elsewhere leaves the readers where they are.
     fn lock(&self) -> MutexGuard<'_, MergeState> {
-        self.state.lock().unwrap_or_else(PoisonError::into_inner)
+        self.merge_state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Waits for the turn of a batch and takes the lines of its jobs.
-    fn take(&self, of: (&Layout, &Parts, &Round), at: u64, jobs: Range<u64>) -> Result<Batch, Error> {
-        let mut state = self.changed.wait_while(self.lock(), |state| state.next != at).unwrap_or_else(PoisonError::into_inner);
-        let taken = state.take(of, jobs);
-        state.next += 1;
-        self.changed.notify_all();
+    fn take_batch_in_turn(&self, of: (&Layout, &Parts, &Round), at: u64, jobs: Range<u64>) -> Result<RawRowBatch, Error> {
+        let mut state =
+            self.turn_changed.wait_while(self.lock(), |state| state.next_batch != at).unwrap_or_else(PoisonError::into_inner);
+        let taken = state.read_batch(of, jobs);
+        state.next_batch += 1;
+        self.turn_changed.notify_all();
         taken
     }
 
     /// Every row of every part must have been due once.
     fn ensure_exhausted(self, parts: &Parts) -> Result<(), Error> {
         let mut state = self.lock();
-        let MergeState { parts: rows, dated, .. } = &mut *state;
-        for (number, lines) in rows.iter_mut().enumerate().chain(dated.iter_mut().enumerate()) {
+        let MergeState { run_readers: rows, dated_row_readers, .. } = &mut *state;
+        for (number, lines) in rows.iter_mut().enumerate().chain(dated_row_readers.iter_mut().enumerate()) {
             let folder = parts.folder(number);
             if lines.next().map_err(Error::io("read", folder))?.is_some() {
                 return Err(refusal(folder, "more rows", "only the runs of this shard", RERUN_HINT));
@@ -120,19 +124,19 @@ impl ShardReaders {
 }
 
 impl MergeState {
-    fn take(&mut self, (layout, parts, round): (&Layout, &Parts, &Round), jobs: Range<u64>) -> Result<Batch, Error> {
-        let (n, mut batch) = (self.parts.len() as u64, Batch::default());
+    fn read_batch(&mut self, (layout, parts, round): (&Layout, &Parts, &Round), jobs: Range<u64>) -> Result<RawRowBatch, Error> {
+        let (n, mut batch) = (self.run_readers.len() as u64, RawRowBatch::default());
         for job in jobs.map(|idx| round.job(idx)) {
-            let part = job.part(n, self.whole_points) as usize;
-            let dates = self.dated.get_mut(part).map_or(0, |_| layout.stems[job.point as usize].dates.len());
+            let part = job.part(n, self.is_sharded_by_point) as usize;
+            let dates = self.dated_row_readers.get_mut(part).map_or(0, |_| layout.stems[job.point as usize].dates.len());
             let add = |lines: &mut LineReader, to: &mut Vec<u8>| {
                 let line = lines.next().map_err(Error::io("read", parts.folder(part)))?;
                 to.extend(line.ok_or_else(|| missing_run_error(layout, parts.folder(part), job))?);
                 Ok::<(), Error>(())
             };
-            add(&mut self.parts[part], &mut batch.lines)?;
-            (0..dates).try_for_each(|_| add(&mut self.dated[part], &mut batch.dated))?;
-            batch.jobs.push((job, part, [batch.lines.len(), batch.dated.len()]));
+            add(&mut self.run_readers[part], &mut batch.run_lines)?;
+            (0..dates).try_for_each(|_| add(&mut self.dated_row_readers[part], &mut batch.dated_row_lines))?;
+            batch.job_line_spans.push((job, part, [batch.run_lines.len(), batch.dated_row_lines.len()]));
         }
         Ok(batch)
     }
@@ -140,41 +144,41 @@ impl MergeState {
 
 /// Lines as they stand in the parts.
 #[derive(Default)]
-struct Batch {
-    lines: Vec<u8>,
+struct RawRowBatch {
+    run_lines: Vec<u8>,
     /// Those at reporting dates.
-    dated: Vec<u8>,
+    dated_row_lines: Vec<u8>,
     /// The run that is due, the part that it is from, and the ends of its lines.
-    jobs: Vec<(Job, usize, [usize; 2])>,
+    job_line_spans: Vec<(Job, usize, [usize; 2])>,
 }
 
-impl Batch {
+impl RawRowBatch {
     /// Reads the lines as the runs that are due; `aligned` says that a block begins with them.
-    fn read(self, (layout, parts): (&Layout, &Parts), target: Option<usize>, aligned: bool) -> Result<Chunk, Error> {
-        let mut fields = Vec::with_capacity(self.jobs.len() * layout.n_fields());
-        let mut targets = Vec::new();
+    fn parse_rows(self, (layout, parts): (&Layout, &Parts), target: Option<usize>, aligned: bool) -> Result<ParsedRows, Error> {
+        let mut fields = Vec::with_capacity(self.job_line_spans.len() * layout.n_fields());
+        let mut target_values = Vec::new();
         let [mut from, mut since] = [0, 0];
-        for (job, part, [to, until]) in self.jobs {
+        for (job, part, [to, until]) in self.job_line_spans {
             let (point, replicate) = (job.point as usize, u64::from(job.replicate));
             let read = |fields: &mut Vec<u64>| {
-                let line = std::str::from_utf8(self.lines[from..to].strip_suffix(b"\n")?).ok()?;
+                let line = std::str::from_utf8(self.run_lines[from..to].strip_suffix(b"\n")?).ok()?;
                 layout.read(line, point, replicate, fields)?;
-                layout.read_dates(std::str::from_utf8(&self.dated[since..until]).ok()?, point, replicate, fields)
+                layout.read_dates(std::str::from_utf8(&self.dated_row_lines[since..until]).ok()?, point, replicate, fields)
             };
             read(&mut fields).ok_or_else(|| missing_run_error(layout, parts.folder(part), job))?;
             let values = fields.len() - layout.n_values();
-            targets.extend(target.map(|column| f64::from_bits(fields[values + column])));
+            target_values.extend(target.map(|column| f64::from_bits(fields[values + column])));
             [from, since] = [to, until];
         }
-        Ok(Chunk { entries: layout.entries(self.lines, fields, aligned), targets })
+        Ok(ParsedRows { run_entries: layout.entries(self.run_lines, fields, aligned), target_values })
     }
 }
 
 /// Rows that are what they should be.
-struct Chunk {
-    entries: Entries,
+struct ParsedRows {
+    run_entries: Entries,
     /// The value of the target in each; nothing where there is no target.
-    targets: Vec<f64>,
+    target_values: Vec<f64>,
 }
 
 /// The problem of a run that is not where it should be.

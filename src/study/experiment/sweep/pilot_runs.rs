@@ -28,7 +28,7 @@ pub struct Probe {
 }
 
 /// Points that are tried, and runs of each: the first is slower, because it finds no buffers.
-const PILOT_POINTS: usize = 6;
+const N_PILOT_POINTS: usize = 6;
 const RUNS_PER_POINT: u64 = 2;
 
 /// Nobody wants to wait longer to hear how long it takes.
@@ -40,14 +40,14 @@ const SERIES_ROW_BYTES: u64 = 140;
 
 /// Tries a few runs at points spread over the plan.
 pub fn probe(plan: &Plan, threads: usize) -> Probe {
-    probe_with_limit(ENOUGH, plan, threads)
+    run_pilots_within(ENOUGH, plan, threads)
 }
 
-fn probe_with_limit(enough: Duration, plan: &Plan, threads: usize) -> Probe {
+fn run_pilots_within(enough: Duration, plan: &Plan, threads: usize) -> Probe {
     let stop = AtomicBool::new(false);
     let layout = sweep::layout(plan);
     let n = plan.points.len();
-    let shown = n.min(PILOT_POINTS);
+    let shown = n.min(N_PILOT_POINTS);
     let (mut bytes, mut tried, mut cut) = (0, 0, false);
     let clock = Stopwatch::start();
     for number in (0..shown).map(|idx| idx * n / shown) {
@@ -79,7 +79,7 @@ mod tests {
     #[test]
     fn no_run_is_tried_after_one_that_ran_out_of_time() {
         let scenario = Scenario::load("../../scenarios/partnership.toml").expect("a shipped scenario");
-        let probe = probe_with_limit(Duration::ZERO, &Plan::of(&scenario, 5), 1);
+        let probe = run_pilots_within(Duration::ZERO, &Plan::of(&scenario, 5), 1);
         assert_eq!((probe.tried, probe.cut), (1, true));
     }
 }

@@ -59,13 +59,13 @@ pub fn sweep(
     let (folder, before) = Folder::open(request.how.out, request.how.mode)?;
     let stored = match &before {
         Some(before) => {
-            ensure_resumable(request, before, &manifest(request))?;
+            ensure_resumable(request, before, &build_manifest(request))?;
             stored::for_writing(plan, folder.path(), before)?
         }
         None => Cow::Borrowed(plan),
     };
     let watch = RunContext { pool: &pool, stop, report: watch };
-    let mut ended = complete_folder(&SweepRequest { plan: &stored, ..*request }, &folder, before, watch)?;
+    let mut ended = finish_sweep_in_folder(&SweepRequest { plan: &stored, ..*request }, &folder, before, watch)?;
     if let (Cow::Owned(stored), Conclusion::Finished(results) | Conclusion::Already(results)) = (&stored, &mut ended) {
         results.told = results.told.take().map(|told| told.with_columns(stored, plan));
     }
@@ -73,13 +73,13 @@ pub fn sweep(
 }
 
 /// Completes the sweep in a claimed folder; `before` is the manifest of the results that are resumed.
-fn complete_folder(
+fn finish_sweep_in_folder(
     request: &SweepRequest,
     folder: &Folder,
     before: Option<Manifest>,
     mut watch: RunContext,
 ) -> Result<Conclusion<SweepResults>, Error> {
-    let (clock, plan, mut manifest) = (Stopwatch::start(), request.plan, manifest(request));
+    let (clock, plan, mut manifest) = (Stopwatch::start(), request.plan, build_manifest(request));
     let asked = (request.how.format, request.how.raw);
     let (format, raw) = before.as_ref().map_or(Ok(asked), |before| forms(folder, before, asked))?;
     let how = How { format, raw: raw && !plan.dated.is_empty(), ..request.how };
@@ -128,7 +128,7 @@ fn input_copies(plan: &Plan) -> [(&'static str, &[u8]); 2] {
     [(crate::plan::EXPERIMENT, plan.copies[0].as_bytes()), (crate::plan::SCENARIO, plan.copies[1].as_bytes())]
 }
 
-fn manifest(request: &SweepRequest) -> Manifest {
+fn build_manifest(request: &SweepRequest) -> Manifest {
     let plan = request.plan;
     let identity = Identity { scenario: plan.hash.clone(), point: String::new() };
     let mut manifest = Manifest::new(&plan.base, &identity, request.how.command, plan.replicates.most());
@@ -201,7 +201,7 @@ fn ensure_resumable(request: &SweepRequest, before: &Manifest, now: &Manifest) -
     match request.parts {
         // This build could not simulate another model's rows again, so only the same merge may write over them.
         _ if before.model() == now.model() && (before.is_current_model() || identity(before) == identity(now)) => {}
-        None => return Err(before.cannot_resume(place)),
+        None => return Err(before.model_mismatch_error(place)),
         Some(_) => {
             let found = format!("different results, from {}", before.describe_model());
             let hint = "`--out DIR` merges into a new folder";

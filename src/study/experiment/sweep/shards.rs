@@ -14,7 +14,7 @@ use std::path::{Path, PathBuf};
 /// Parts that fit together.
 pub struct Parts {
     /// Folder, manifest and number of each, in order.
-    found: Vec<(PathBuf, Manifest, Shard)>,
+    shards: Vec<(PathBuf, Manifest, Shard)>,
 }
 
 impl Parts {
@@ -23,31 +23,31 @@ impl Parts {
     /// # Errors
     /// When there is none, one is missing or not finished, or they are not of one sweep.
     pub fn gather(folders: &[PathBuf]) -> Result<Parts, Error> {
-        let mut found = Vec::new();
+        let mut shards = Vec::new();
         for folder in folders {
             let inside = folder.join(SHARDS);
             if inside.is_dir() {
-                for shard in entries(&inside)? {
-                    found.extend(read_shard(&shard.path())?);
+                for shard in list_folder(&inside)? {
+                    shards.extend(read_shard(&shard.path())?);
                 }
             } else {
                 let hint = "`folkmoot sweep EXPERIMENT --shard I/N` makes one";
                 let none = || refusal(folder, "no shard of a sweep", "a shard, or a folder with shards", hint);
-                found.push(read_shard(folder)?.ok_or_else(none)?);
+                shards.push(read_shard(folder)?.ok_or_else(none)?);
             }
         }
-        found.sort_by_key(|(_, _, shard)| shard.number);
-        let parts = Parts { found };
-        parts.check(folders)?;
+        shards.sort_by_key(|(_, _, shard)| shard.number);
+        let parts = Parts { shards };
+        parts.validate_shards(folders)?;
         Ok(parts)
     }
 
-    fn check(&self, folders: &[PathBuf]) -> Result<(), Error> {
-        let Some((_, first, shard)) = self.found.first() else {
+    fn validate_shards(&self, folders: &[PathBuf]) -> Result<(), Error> {
+        let Some((_, first, shard)) = self.shards.first() else {
             let hint = "`folkmoot sweep EXPERIMENT --shard I/N` makes them";
             return Err(refusal(&folders[0], "no shard", "the shards of a sweep", hint));
         };
-        for (folder, manifest, other) in &self.found {
+        for (folder, manifest, other) in &self.shards {
             if manifest.model() != first.model() {
                 let expected = format!("a shard of {}, like {}", first.describe_model(), self.folder(0).display());
                 let hint = "one table cannot mix two model versions: run all shards with one build, into a new folder with \
@@ -59,15 +59,15 @@ impl Parts {
                     true => "remove it, or run it again with the same experiment and `--force`",
                     false => "remove it",
                 };
-                let expected = format!("a shard of the same sweep as {}", self.found[0].0.display());
+                let expected = format!("a shard of the same sweep as {}", self.shards[0].0.display());
                 return Err(refusal(folder, "a shard of another sweep", expected, hint));
             }
         }
         self.ensure_complete(&folders[0], shard.of)?;
-        let fit: Vec<_> = self.found.par_iter().map(|(folder, manifest, _)| manifest.fits(folder)).collect();
+        let fit: Vec<_> = self.shards.par_iter().map(|(folder, manifest, _)| manifest.fits(folder)).collect();
         let fit = fit.into_iter().collect::<Result<Vec<bool>, Error>>()?;
-        for (at, (folder, manifest, part)) in self.found.iter().enumerate() {
-            let again = self.found.get(at + 1).filter(|(_, _, next)| next == part);
+        for (at, (folder, manifest, part)) in self.shards.iter().enumerate() {
+            let again = self.shards.get(at + 1).filter(|(_, _, next)| next == part);
             let (what, folder) = match again {
                 Some((again, ..)) => (" twice".to_owned(), again),
                 None if manifest.status != State::Complete => (format!(", which is {}", manifest.status.word()), folder),
@@ -76,14 +76,19 @@ impl Parts {
             };
             let part = part.word();
             let hint = format!("`{} --shard {part}` runs it", self.shard_command());
-            return Err(refusal(folder, format!("shard {part}{what}"), "each shard once and finished", self.with_build(hint)));
+            return Err(refusal(
+                folder,
+                format!("shard {part}{what}"),
+                "each shard once and finished",
+                self.add_build_hint(hint),
+            ));
         }
         Ok(())
     }
 
     /// Names all parts that are not there, with the line that runs them.
     fn ensure_complete(&self, place: &Path, of: u64) -> Result<(), Error> {
-        let there: Vec<u64> = self.found.iter().map(|(_, _, shard)| shard.number).collect();
+        let there: Vec<u64> = self.shards.iter().map(|(_, _, shard)| shard.number).collect();
         let missing: Vec<String> = (0..of).filter(|number| !there.contains(number)).map(|number| number.to_string()).collect();
         let (found, hint) = match missing.as_slice() {
             [] => return Ok(()),
@@ -95,11 +100,11 @@ impl Parts {
                 (format!("no shards {} and {last} of {of}", before.join(", ")), hint)
             }
         };
-        Err(refusal(place, found, "each shard once and finished", self.with_build(hint)))
+        Err(refusal(place, found, "each shard once and finished", self.add_build_hint(hint)))
     }
 
     /// Adds to a hint about running shards which build it takes, if this one simulates another model.
-    fn with_build(&self, hint: String) -> String {
+    fn add_build_hint(&self, hint: String) -> String {
         let first = self.manifest();
         if first.is_current_model() {
             return hint;
@@ -109,13 +114,13 @@ impl Parts {
 
     /// The manifest of the first shard.
     pub fn manifest(&self) -> &Manifest {
-        &self.found[0].1
+        &self.shards[0].1
     }
 
     /// The distinct commits that wrote the shards, in shard order.
     pub fn commits(&self) -> Vec<&str> {
         let mut seen = BTreeSet::new();
-        self.found.iter().map(|(_, manifest, _)| manifest.short_commit()).filter(|commit| seen.insert(*commit)).collect()
+        self.shards.iter().map(|(_, manifest, _)| manifest.short_commit()).filter(|commit| seen.insert(*commit)).collect()
     }
 
     /// Refuses a result folder that is one of the parts: it would be replaced by what is made of it.
@@ -124,7 +129,7 @@ impl Parts {
     /// When it is one.
     pub fn refuse_as_place(&self, out: &Path) -> Result<(), Error> {
         let same = |folder: &Path| folder.canonicalize().ok().is_some_and(|folder| out.canonicalize().ok() == Some(folder));
-        if !self.found.iter().any(|(folder, ..)| same(folder)) {
+        if !self.shards.iter().any(|(folder, ..)| same(folder)) {
             return Ok(());
         }
         Err(refusal(out, "one of the shards", "a folder outside the shards", "`--out DIR` names a folder for the merged results"))
@@ -132,29 +137,29 @@ impl Parts {
 
     /// The experiment that all parts keep a copy of.
     pub fn experiment(&self) -> PathBuf {
-        self.found[0].0.join(EXPERIMENT)
+        self.shards[0].0.join(EXPERIMENT)
     }
 
     /// The line that runs a part, but for its number: into the folder that the others share.
     fn shard_command(&self) -> String {
-        let shared = self.found[0].0.parent().filter(|inside| inside.ends_with(SHARDS)).and_then(Path::parent);
+        let shared = self.shards[0].0.parent().filter(|inside| inside.ends_with(SHARDS)).and_then(Path::parent);
         let place = shared.map(|whole| format!(" --out {}", quoted(&whole.to_string_lossy())));
         self.command().to_owned() + &place.unwrap_or_default()
     }
 
     /// The line that gives the whole.
     pub fn command(&self) -> &str {
-        &self.found[0].1.command
+        &self.shards[0].1.command
     }
 
     /// The folder of a part.
     pub fn folder(&self, number: usize) -> &Path {
-        &self.found[number].0
+        &self.shards[number].0
     }
 
     /// The tables of one name.
     pub fn tables(&self, name: &str) -> Vec<PathBuf> {
-        self.found.iter().map(|(folder, _, _)| folder.join(name)).collect()
+        self.shards.iter().map(|(folder, _, _)| folder.join(name)).collect()
     }
 
     /// Adapts a plan that was read from [`Parts::experiment`] to the shards: their name and columns, and their points and run ids if
@@ -163,12 +168,12 @@ impl Parts {
     /// # Errors
     /// When the copy no longer means what was run.
     pub fn fit(&self, plan: &mut Plan) -> Result<(), Error> {
-        let (folder, manifest, _) = &self.found[0];
+        let (folder, manifest, _) = &self.shards[0];
         plan.name = manifest.name.clone();
         if !manifest.is_current_model() {
             stored::take_stored_points(plan, folder, manifest)?;
         } else if plan.hash != manifest.scenario_hash {
-            return Err(origin::changed_inputs(folder));
+            return Err(origin::changed_inputs_error(folder));
         }
         if let Cow::Owned(stored) = stored::for_writing(plan, folder, manifest)? {
             *plan = stored;
@@ -187,7 +192,7 @@ pub fn refuse_other_numbers(whole: &Path, shard: Shard) -> Result<(), Error> {
         return Ok(());
     }
     let shard_in = |entry: DirEntry| Shard::parse(&entry.file_name().to_str()?.replacen("-of-", "/", 1)).ok();
-    let Some(other) = entries(&inside)?.into_iter().filter_map(shard_in).find(|other| other.of != shard.of) else {
+    let Some(other) = list_folder(&inside)?.into_iter().filter_map(shard_in).find(|other| other.of != shard.of) else {
         return Ok(());
     };
     let hint = "`--out DIR` writes elsewhere; all shards of a sweep must use the same N";
@@ -195,7 +200,7 @@ pub fn refuse_other_numbers(whole: &Path, shard: Shard) -> Result<(), Error> {
     Err(refusal(&inside, found, format!("shards I/{}, as requested", shard.of), hint))
 }
 
-fn entries(folder: &Path) -> Result<Vec<DirEntry>, Error> {
+fn list_folder(folder: &Path) -> Result<Vec<DirEntry>, Error> {
     std::fs::read_dir(folder).and_then(Iterator::collect).map_err(Error::io("read the folder", folder))
 }
 
@@ -207,7 +212,7 @@ pub fn ensure_shards_of_current_model(whole: &Path) -> Result<(), Error> {
     let folders = std::fs::read_dir(whole.join(SHARDS)).into_iter().flatten().flatten();
     // A shard that cannot be read is reported by whoever uses it.
     let mut manifests = folders.filter_map(|entry| Manifest::read(&entry.path()).ok()?);
-    manifests.find(|manifest| !manifest.is_current_model()).map_or(Ok(()), |manifest| Err(manifest.cannot_resume(whole)))
+    manifests.find(|manifest| !manifest.is_current_model()).map_or(Ok(()), |manifest| Err(manifest.model_mismatch_error(whole)))
 }
 
 fn read_shard(folder: &Path) -> Result<Option<(PathBuf, Manifest, Shard)>, Error> {

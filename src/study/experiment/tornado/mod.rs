@@ -105,7 +105,7 @@ pub fn tornado(request: &TornadoRequest, stop: &AtomicBool, seen: &mut dyn FnMut
     let Some(samples) = unless_interrupted(samples)? else { return Ok(None) };
     let columns = Columns::of(request.scenario);
     let column = |id: &String| columns.all().find(|column| column.id == *id).expect("the scenario has the metric").clone();
-    let outcomes: Vec<Outcome> = request.metrics.iter().map(|id| outcome(column(id), &steps, &samples)).collect();
+    let outcomes: Vec<Outcome> = request.metrics.iter().map(|id| metric_sensitivity(column(id), &steps, &samples)).collect();
     let all = 0..request.assumptions.len();
     let fixed: Vec<usize> = all.clone().filter(|idx| steps.iter().all(|step| step.assumption != *idx)).collect();
     let moves = |idx: &usize| outcomes.iter().any(|outcome| outcome.bars.iter().any(|bar| bar.assumption == *idx));
@@ -114,7 +114,7 @@ pub fn tornado(request: &TornadoRequest, stop: &AtomicBool, seen: &mut dyn FnMut
 }
 
 /// `samples` holds the baseline, then one sample per step.
-fn outcome(metric: Column, steps: &[Perturbation], samples: &[Sample]) -> Outcome {
+fn metric_sensitivity(metric: Column, steps: &[Perturbation], samples: &[Sample]) -> Outcome {
     let difference = |variant| samples[0].difference(variant, &metric.id, Kind::Mean, LEVEL);
     let differences: Vec<Option<Paired>> = samples[1..].iter().map(difference).collect();
     let mut bars: Vec<Swing> = Vec::new();

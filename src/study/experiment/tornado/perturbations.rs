@@ -59,7 +59,7 @@ pub fn perturbations(scenario: &Scenario, assumptions: &[Parameter]) -> Vec<Pert
 /// scenario.
 pub fn moved_together(scenario: &Scenario, parameters: &[&Parameter], side: Direction) -> Option<(Vec<String>, Scenario)> {
     side.factors().into_iter().flat_map(|factor| (0..3).map(move |rounding| (factor, rounding))).find_map(|(factor, rounding)| {
-        let new = |parameter: &Parameter| scaled(parameter, factor)[rounding];
+        let new = |parameter: &Parameter| scaled_candidates(parameter, factor)[rounding];
         let edits: Vec<(String, String)> = parameters.iter().map(|one| (one.path.clone(), one.with(new(one)))).collect();
         let changes = parameters.iter().any(|one| (new(one) - one.number).abs() > 1e-9 * one.number.abs());
         let other = changes.then(|| Variant::new(scenario, &edits))??.scenario;
@@ -68,7 +68,7 @@ pub fn moved_together(scenario: &Scenario, parameters: &[&Parameter], side: Dire
 }
 
 /// Multiplies a parameter by a factor in three ways, in the order to try them: exactly, capped as a share, and rounded outwards.
-fn scaled(parameter: &Parameter, factor: f64) -> [f64; 3] {
+fn scaled_candidates(parameter: &Parameter, factor: f64) -> [f64; 3] {
     let (exact, whole) = (parameter.number * factor, if parameter.unit == "%" { 100.0 } else { 1.0 });
     let exceeds_whole = parameter.number < whole && exact > whole;
     [exact, if exceeds_whole { whole } else { exact }, if factor < 1.0 { exact.floor() } else { exact.ceil() }]

@@ -50,9 +50,9 @@ impl Scale {
 
     /// The scale that ends with `max` months and counts in parts or multiples of years, with at most `most` steps.
     pub fn months(max: f64, most: u32) -> Scale {
-        const STEPS: [f64; 10] = [1.0, 2.0, 3.0, 6.0, 12.0, 24.0, 60.0, 120.0, 240.0, 600.0];
+        const MONTH_TICK_STEPS: [f64; 10] = [1.0, 2.0, 3.0, 6.0, 12.0, 24.0, 60.0, 120.0, 240.0, 600.0];
         let fits = |step: &f64| step * f64::from(most) >= max;
-        let step = STEPS.into_iter().find(fits).unwrap_or(1200.0);
+        let step = MONTH_TICK_STEPS.into_iter().find(fits).unwrap_or(1200.0);
         // Two years of 365 days end a little before their last month.
         let steps = (max / step + 0.02).floor();
         Scale { step, min: 0.0, max: max.max(steps * step) }
@@ -98,12 +98,12 @@ impl Scale {
         let (unit, suffix) = if millions { (1e6, "\u{a0}M") } else { (1.0, "") };
         let places = decimal_places(self.step / unit);
         let label = move |value: f64| (value, number::with_places(value / unit, places) + suffix);
-        multiples(self.min, self.max, self.step).map(label)
+        multiples_in_range(self.min, self.max, self.step).map(label)
     }
 }
 
 /// Multiples of a step from `low` to `high`.
-fn multiples(low: f64, high: f64, step: f64) -> impl Iterator<Item = f64> {
+fn multiples_in_range(low: f64, high: f64, step: f64) -> impl Iterator<Item = f64> {
     let (first, last) = ((low / step - 1e-9).ceil(), (high / step + 1e-9).floor());
     (0..(last - first).max(-1.0) as i64 + 1).map(move |n| (first + n as f64) * step)
 }
@@ -138,7 +138,7 @@ impl AxisRange {
     pub fn ticks(&self, most: u32) -> Vec<(f64, String)> {
         let step = Scale::from_zero(self.high - self.low, most).step;
         let places = decimal_places(step);
-        multiples(self.low, self.high, step).map(|value| (value, number::with_places(value, places))).collect()
+        multiples_in_range(self.low, self.high, step).map(|value| (value, number::with_places(value, places))).collect()
     }
 
     /// Draws a vertical grid line at each tick, with its label and `unit` below the frame.

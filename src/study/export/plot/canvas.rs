@@ -20,7 +20,7 @@ use std::fmt::Display;
 use std::sync::Once;
 
 /// Units of the SVG per point.
-const UNITS_PER_POINT: f64 = 10.0;
+const SCALE: f64 = 10.0;
 
 /// plotters writes this part of a font's size into the file.
 const FONT_SIZE_FACTOR: f64 = 1.0 / 1.24;
@@ -48,7 +48,7 @@ pub enum Anchor {
 /// A drawing under way. It remembers the first thing that went wrong.
 pub struct Canvas<'b> {
     area: DrawingArea<SVGBackend<'b>, Shift>,
-    wrong: Option<String>,
+    draw_error: Option<String>,
 }
 
 /// What stands in the file and not on the picture: its caption, and the line that gives it again.
@@ -63,14 +63,14 @@ pub fn svg_description(caption: &[String], command: &str) -> String {
 pub fn render_svg(size: (f64, f64), title: &str, text: &str, draw: impl FnOnce(&mut Canvas)) -> Result<String, Error> {
     register_fonts();
     let mut svg = String::new();
-    let units = ((size.0 * UNITS_PER_POINT) as u32, (size.1 * UNITS_PER_POINT) as u32);
+    let units = ((size.0 * SCALE) as u32, (size.1 * SCALE) as u32);
     let area = SVGBackend::with_string(&mut svg, units).into_drawing_area();
-    let mut canvas = Canvas { area, wrong: None };
+    let mut canvas = Canvas { area, draw_error: None };
     canvas.fill_box((0.0, 0.0), size, WHITE);
     draw(&mut canvas);
     let presented = canvas.area.present();
     canvas.record_error(presented);
-    let wrong = canvas.wrong.take();
+    let wrong = canvas.draw_error.take();
     drop(canvas);
     wrong.map_or_else(|| Ok(finish_svg(&svg, size, units, title, text)), |what| Err(Error::Picture(what)))
 }
@@ -88,8 +88,8 @@ fn escape_xml(text: &str) -> String {
 }
 
 fn register_fonts() {
-    static ONCE: Once = Once::new();
-    ONCE.call_once(|| {
+    static FONTS_REGISTERED: Once = Once::new();
+    FONTS_REGISTERED.call_once(|| {
         for (style, bytes) in [FontStyle::Normal, FontStyle::Bold].into_iter().zip(FONTS) {
             // A font that is built in is read by a test; without it, text would be measured wrongly, not lost.
             let _ = plotters::style::register_font("sans-serif", style, bytes);
@@ -100,9 +100,9 @@ fn register_fonts() {
 impl Canvas<'_> {
     /// A line through points.
     pub fn line(&mut self, points: &[(f64, f64)], width: f64, ink: Ink) {
-        let stroke_width = (width * UNITS_PER_POINT) as u32;
+        let stroke_width = (width * SCALE) as u32;
         let points: Vec<(i32, i32)> = points.iter().map(|&point| to_svg_units(point)).collect();
-        let style = ShapeStyle { color: colour(ink), filled: false, stroke_width };
+        let style = ShapeStyle { color: to_rgba(ink), filled: false, stroke_width };
         self.record_error(self.area.draw(&PathElement::new(points, style)));
     }
 
@@ -134,7 +134,7 @@ impl Canvas<'_> {
 
     /// A filled disc.
     pub fn dot(&mut self, centre: (f64, f64), radius: f64, ink: Ink) {
-        self.record_error(self.area.draw(&Circle::new(to_svg_units(centre), (radius * UNITS_PER_POINT) as i32, fill_style(ink))));
+        self.record_error(self.area.draw(&Circle::new(to_svg_units(centre), (radius * SCALE) as i32, fill_style(ink))));
     }
 
     /// One line of text; `at` is the side of its top.
@@ -164,7 +164,7 @@ impl Canvas<'_> {
 
     fn record_error<E: Display>(&mut self, drawn: Result<(), E>) {
         if let Err(error) = drawn {
-            self.wrong.get_or_insert_with(|| error.to_string());
+            self.draw_error.get_or_insert_with(|| error.to_string());
         }
     }
 }
@@ -179,7 +179,7 @@ pub fn width_of(text: &str, look: Font) -> f64 {
     register_fonts();
     let measured = text_style(look).font.box_size(text);
     measured.map_or(0.6 * look.size * text.chars().count() as f64, |(width, _)| {
-        f64::from(width) * FONT_SIZE_FACTOR * FONT_HEIGHT_PER_EM / UNITS_PER_POINT
+        f64::from(width) * FONT_SIZE_FACTOR * FONT_HEIGHT_PER_EM / SCALE
     })
 }
 
@@ -215,20 +215,20 @@ fn break_word(word: &str, width: f64, look: Font) -> Vec<String> {
 
 fn text_style(look: Font) -> TextStyle<'static> {
     let weight = if look.bold { FontStyle::Bold } else { FontStyle::Normal };
-    let font = ("sans-serif", look.size * UNITS_PER_POINT / FONT_SIZE_FACTOR, weight).into_font();
-    TextStyle { color: colour(look.ink).to_backend_color(), ..TextStyle::from(font) }
+    let font = ("sans-serif", look.size * SCALE / FONT_SIZE_FACTOR, weight).into_font();
+    TextStyle { color: to_rgba(look.ink).to_backend_color(), ..TextStyle::from(font) }
 }
 
 fn to_svg_units(point: (f64, f64)) -> (i32, i32) {
-    ((point.0 * UNITS_PER_POINT).round() as i32, (point.1 * UNITS_PER_POINT).round() as i32)
+    ((point.0 * SCALE).round() as i32, (point.1 * SCALE).round() as i32)
 }
 
-fn colour(ink: Ink) -> RGBAColor {
+fn to_rgba(ink: Ink) -> RGBAColor {
     RGBAColor(ink.0, ink.1, ink.2, ink.3)
 }
 
 fn fill_style(ink: Ink) -> ShapeStyle {
-    ShapeStyle { color: colour(ink), filled: true, stroke_width: 0 }
+    ShapeStyle { color: to_rgba(ink), filled: true, stroke_width: 0 }
 }
 
 #[cfg(test)]

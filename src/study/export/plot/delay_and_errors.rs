@@ -14,7 +14,7 @@ use super::scenario_page::Page;
 use super::titles;
 use super::{Story, delays, error_rates, ribbon};
 
-const BACKLOG: &str = "backlog";
+const BACKLOG_METRIC: &str = "backlog";
 
 /// Heights of the panels.
 const PANEL_HEIGHTS: [f64; 3] = [180.0, 190.0, 90.0];
@@ -43,7 +43,7 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
             // No median: where few things wait it jumps between whole numbers.
             let entries = [LegendSymbol::Mean, LegendSymbol::Half, LegendSymbol::Most].map(LegendEntry::new);
             legend::draw_right_aligned(canvas, (frame.right, frame.top - 25.0), &entries);
-            ribbon::draw(canvas, frame, story.series(BACKLOG), None, "no reporting date");
+            ribbon::draw(canvas, frame, story.series(BACKLOG_METRIC), None, "no reporting date");
         }),
     }
 }

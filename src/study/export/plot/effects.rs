@@ -23,7 +23,7 @@ use crate::export::{Effect, Picture};
 const ROW_HEIGHT: f64 = 19.0;
 
 /// Standard deviations that the scale reaches to on either side; what goes further ends there.
-const MAX_DEVIATIONS: f64 = 3.0;
+const MAX_STD_DEVS: f64 = 3.0;
 
 const CAPTION: &str = "Between two upright lines lies as much as runs of one rule set differ (a standard deviation); arrows point \
     to what goes further. Lines are 95 % intervals of the paired difference. Blue: the change is for the better; red and hollow: for the worse; grey: neither, or not told from chance. Bold \
@@ -54,8 +54,8 @@ fn draw_rows(canvas: &mut Canvas, rows: &[Effect], top: f64, bottom: f64) {
     let widest = |of: fn(&Effect) -> &str| rows.iter().map(|row| width_of(of(row), STRONG)).fold(0.0, f64::max);
     let (left, right) = (MARGIN + widest(|row| &row.name) + 18.0, WIDTH - MARGIN - widest(|row| &row.words) - 18.0);
     let middle = (left + right) / 2.0;
-    let at = |deviations: f64| middle + deviations.clamp(-MAX_DEVIATIONS, MAX_DEVIATIONS) / MAX_DEVIATIONS * (right - left) / 2.0;
-    for x in (1..=MAX_DEVIATIONS as i32).flat_map(|step| [-step, step]).map(|step| at(f64::from(step))) {
+    let at = |deviations: f64| middle + deviations.clamp(-MAX_STD_DEVS, MAX_STD_DEVS) / MAX_STD_DEVS * (right - left) / 2.0;
+    for x in (1..=MAX_STD_DEVS as i32).flat_map(|step| [-step, step]).map(|step| at(f64::from(step))) {
         canvas.line(&[(x, top), (x, bottom)], THIN, GRID);
     }
     canvas.line(&[(middle, top), (middle, bottom)], THIN, GREY);
@@ -71,7 +71,7 @@ fn draw_rows(canvas: &mut Canvas, rows: &[Effect], top: f64, bottom: f64) {
         canvas.dot((x(row.difference), y), 4.0, ink);
         // What goes further than the scale points there.
         let beyond = row.difference / row.spread.max(f64::MIN_POSITIVE);
-        if beyond.abs() > MAX_DEVIATIONS {
+        if beyond.abs() > MAX_STD_DEVS {
             let tip = x(row.difference) + 10.0 * beyond.signum();
             canvas.line(&[(tip - 4.0 * beyond.signum(), y - 4.0), (tip, y), (tip - 4.0 * beyond.signum(), y + 4.0)], THICK, ink);
         }

@@ -49,7 +49,7 @@ pub fn draw(canvas: &mut Canvas, room: Frame, spans: &[Span], across: &ValueAxis
     if spans.iter().all(|span| span.summary.is_none()) {
         return panel::draw_placeholder(canvas, room, across.why);
     }
-    let (shown, rest) = split_off_largest(spans);
+    let (shown, rest) = split_shown_and_omitted(spans);
     let names = shown.iter().map(|span| width_of(&span.label, NAME)).fold(0.0, f64::max).min(0.4 * (room.right - room.left));
     let values = shown.iter().map(|span| width_of(&value_label(span, across), VALUE)).fold(0.0, f64::max);
     let frame = Frame { left: room.left + names + 16.0, right: room.right - values - 12.0, ..room };
@@ -64,7 +64,7 @@ pub fn draw(canvas: &mut Canvas, room: Frame, spans: &[Span], across: &ValueAxis
     for (idx, (span, label)) in shown.iter().zip(shortened(&labels, names, NAME)).enumerate() {
         let y = frame.top + (idx as f64 + 0.5) * row;
         canvas.text(&label, (frame.left - 10.0, y - TEXT * 0.55), Anchor::Right, NAME);
-        draw_span(canvas, span, y, |value| scale.at(factor * value, frame.left, frame.right));
+        draw_interval_row(canvas, span, y, |value| scale.at(factor * value, frame.left, frame.right));
         let look = if span.summary.is_some() { VALUE } else { NOTE };
         canvas.text(&value_label(span, across), (frame.right + 12.0, y - SMALL * 0.55), Anchor::Left, look);
     }
@@ -77,7 +77,7 @@ pub fn draw(canvas: &mut Canvas, room: Frame, spans: &[Span], across: &ValueAxis
     }
 }
 
-fn draw_span(canvas: &mut Canvas, span: &Span, y: f64, x: impl Fn(f64) -> f64) {
+fn draw_interval_row(canvas: &mut Canvas, span: &Span, y: f64, x: impl Fn(f64) -> f64) {
     let Some(summary) = &span.summary else { return };
     let [ink, band] = span.inks;
     let half = 5.0;
@@ -108,7 +108,7 @@ pub fn ends(summary: &Summary) -> (f64, f64) {
 }
 
 /// Those that are drawn, in their order, and the others.
-fn split_off_largest(spans: &[Span]) -> (Vec<&Span>, Vec<&Span>) {
+fn split_shown_and_omitted(spans: &[Span]) -> (Vec<&Span>, Vec<&Span>) {
     let means: Vec<f64> = spans.iter().map(|span| span.summary.map_or(f64::NEG_INFINITY, |summary| summary.mean)).collect();
     let shown = top_indices(&means, MAX_ROWS);
     let rest = (0..spans.len()).filter(|idx| !shown.contains(idx)).map(|idx| &spans[idx]).collect();

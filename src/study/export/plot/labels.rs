@@ -68,13 +68,13 @@ fn spread_positions(wanted: &[f64], least: f64, bounds: (f64, f64)) -> Vec<f64> 
 }
 
 /// Where a name that is too long loses its middle: the part of what is kept that stands at its end.
-const TAIL_FRACTIONS: [f64; 4] = [0.33, 0.0, 0.5, 0.66];
+const ELISION_TAIL_FRACTIONS: [f64; 4] = [0.33, 0.0, 0.5, 0.66];
 
 /// Names no wider than `width`: what is too much is left out, so that names that differ still do if that is possible.
 pub fn shortened(names: &[&str], width: f64, look: Font) -> Vec<String> {
     let with = |tail: f64| -> Vec<String> { names.iter().map(|name| elide_middle(name, width, look, tail)).collect() };
     let differ = |cut: &Vec<String>| (0..names.len()).all(|a| (0..a).all(|b| cut[a] != cut[b] || names[a] == names[b]));
-    TAIL_FRACTIONS.into_iter().map(with).find(differ).unwrap_or_else(|| with(TAIL_FRACTIONS[0]))
+    ELISION_TAIL_FRACTIONS.into_iter().map(with).find(differ).unwrap_or_else(|| with(ELISION_TAIL_FRACTIONS[0]))
 }
 
 fn elide_middle(name: &str, width: f64, look: Font, tail: f64) -> String {

@@ -49,7 +49,7 @@ impl LegendEntry {
         LegendEntry { what, over: Over::Runs, inks: [RED, BLUE] }
     }
 
-    fn word(self) -> String {
+    fn label(self) -> String {
         let over = self.over.word();
         match self.what {
             LegendSymbol::Mean => format!("mean over {over}"),
@@ -76,7 +76,7 @@ impl LegendEntry {
     }
 
     fn width(self) -> f64 {
-        SWATCH_WIDTH + LABEL_GAP + width_of(&self.word(), NOTE)
+        SWATCH_WIDTH + LABEL_GAP + width_of(&self.label(), NOTE)
     }
 }
 
@@ -85,7 +85,7 @@ pub fn draw_left_aligned(canvas: &mut Canvas, at: (f64, f64), signs: &[LegendEnt
     let mut left = at.0;
     for sign in signs {
         sign.draw(canvas, left, at.1 + SMALL * 0.55);
-        canvas.text(&sign.word(), (left + SWATCH_WIDTH + LABEL_GAP, at.1), Anchor::Left, NOTE);
+        canvas.text(&sign.label(), (left + SWATCH_WIDTH + LABEL_GAP, at.1), Anchor::Left, NOTE);
         left += sign.width() + ENTRY_GAP;
     }
 }

@@ -26,7 +26,7 @@ pub struct Line {
 
 /// What a line is in this panel.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Emphasis {
+enum LineEmphasis {
     Own,
     Other,
     Zero,
@@ -34,13 +34,13 @@ enum Emphasis {
 }
 
 impl Line {
-    fn emphasis(&self) -> Emphasis {
+    fn emphasis(&self) -> LineEmphasis {
         let mut means = self.dates.iter().filter_map(|date| date.mean).peekable();
         match (means.peek().is_some(), means.all(|mean| mean.abs() < 1e-12), self.look) {
-            (false, _, _) => Emphasis::Absent,
-            (true, true, _) => Emphasis::Zero,
-            (true, false, Some(_)) => Emphasis::Own,
-            (true, false, None) => Emphasis::Other,
+            (false, _, _) => LineEmphasis::Absent,
+            (true, true, _) => LineEmphasis::Zero,
+            (true, false, Some(_)) => LineEmphasis::Own,
+            (true, false, None) => LineEmphasis::Other,
         }
     }
 
@@ -65,15 +65,15 @@ pub fn draw(canvas: &mut Canvas, room: Frame, lines: &[Line], beside: f64) {
     ground.draw(canvas, " %");
     let percent = |line: &Line| -> Vec<Date> { line.dates.iter().map(|date| date.times(100.0)).collect() };
     let drawn = |part| lines.iter().filter(move |line| line.emphasis() == part);
-    for line in drawn(Emphasis::Zero).take(1).chain(drawn(Emphasis::Other)) {
+    for line in drawn(LineEmphasis::Zero).take(1).chain(drawn(LineEmphasis::Other)) {
         draw_mean_line(canvas, &ground, &percent(line), OTHER_GROUPS_STYLE, THIN);
     }
-    for (line, look) in drawn(Emphasis::Own).filter_map(|line| Some((line, line.look?))) {
+    for (line, look) in drawn(LineEmphasis::Own).filter_map(|line| Some((line, line.look?))) {
         for band in ground.bands(&percent(line), 1, 3) {
             canvas.fill(&band, look.ink.faded(BAND_OPACITY));
         }
     }
-    for (line, look) in drawn(Emphasis::Own).filter_map(|line| Some((line, line.look?))) {
+    for (line, look) in drawn(LineEmphasis::Own).filter_map(|line| Some((line, line.look?))) {
         draw_mean_line(canvas, &ground, &percent(line), look, THICK);
     }
     labels::draw(canvas, frame, beside, end_labels(lines, &label_texts(lines), &ground));
@@ -90,7 +90,7 @@ fn draw_mean_line(canvas: &mut Canvas, ground: &TimeAxes, dates: &[Date], look: 
 
 /// The words beside the panel: the names of own lines, then of the others together, then of those that are 0 throughout.
 fn label_texts(lines: &[Line]) -> Vec<String> {
-    let own = lines.iter().filter(|line| line.emphasis() == Emphasis::Own).map(|line| line.label.clone());
+    let own = lines.iter().filter(|line| line.emphasis() == LineEmphasis::Own).map(|line| line.label.clone());
     let together = |part, word: &str| {
         let mut names = lines.iter().filter(|line| line.emphasis() == part).map(|line| &line.label);
         match (names.next(), names.count()) {
@@ -99,18 +99,21 @@ fn label_texts(lines: &[Line]) -> Vec<String> {
             (Some(_), more) => Some(format!("{} {word}", more + 1)),
         }
     };
-    own.chain(together(Emphasis::Other, "others")).chain(together(Emphasis::Zero, "groups at 0")).collect()
+    own.chain(together(LineEmphasis::Other, "others")).chain(together(LineEmphasis::Zero, "groups at 0")).collect()
 }
 
 /// The same words with the heights of the lines' ends.
 fn end_labels(lines: &[Line], texts: &[String], ground: &TimeAxes) -> Vec<Label> {
     let height = |value: f64| ground.at(0.0, 100.0 * value).1;
-    let own = lines.iter().filter(|line| line.emphasis() == Emphasis::Own);
+    let own = lines.iter().filter(|line| line.emphasis() == LineEmphasis::Own);
     let own = own.filter_map(|line| Some((height(line.last_point()?.1), line.look?)));
-    let others: Vec<f64> =
-        lines.iter().filter(|line| line.emphasis() == Emphasis::Other).filter_map(|line| Some(line.last_point()?.1)).collect();
+    let others: Vec<f64> = lines
+        .iter()
+        .filter(|line| line.emphasis() == LineEmphasis::Other)
+        .filter_map(|line| Some(line.last_point()?.1))
+        .collect();
     let middle = (!others.is_empty()).then(|| (height(others.iter().sum::<f64>() / others.len() as f64), OTHER_GROUPS_STYLE));
-    let zero = lines.iter().any(|line| line.emphasis() == Emphasis::Zero).then(|| (height(0.0), OTHER_GROUPS_STYLE));
+    let zero = lines.iter().any(|line| line.emphasis() == LineEmphasis::Zero).then(|| (height(0.0), OTHER_GROUPS_STYLE));
     let places = own.chain(middle).chain(zero);
     places.zip(texts).map(|((y, look), text)| Label { y, text: text.clone(), look }).collect()
 }

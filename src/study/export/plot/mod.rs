@@ -93,7 +93,7 @@ const RUN_PLOTS: [(&str, PageBuilder); 5] = [
 /// # Errors
 /// When a picture cannot be drawn or the disk refuses.
 pub fn write_all(folder: &Folder, story: &Story, threads: &ThreadPool, plots: Plots) -> Result<(), Error> {
-    let draw = |(_, of): &(&str, PageBuilder)| render(plots, || scenario_page::draw(&story.head(), of(story)).map(Some));
+    let draw = |(_, of): &(&str, PageBuilder)| render_plots(plots, || scenario_page::draw(&story.head(), of(story)).map(Some));
     let all: Vec<Result<Files, Error>> = threads.install(|| RUN_PLOTS.par_iter().map(draw).collect());
     // One that fails keeps no other back.
     RUN_PLOTS.iter().zip(all).map(|((name, _), files)| write_files(folder, name, files?)).fold(Ok(()), Result::and)
@@ -104,13 +104,13 @@ pub fn write_all(folder: &Folder, story: &Story, threads: &ThreadPool, plots: Pl
 /// # Errors
 /// When the picture cannot be drawn or the disk refuses.
 pub fn write_levers(folder: &Folder, survey: &Survey, plots: Plots) -> Result<(), Error> {
-    write_files(folder, "levers", render(plots, || survey::levers(survey))?)
+    write_files(folder, "levers", render_plots(plots, || survey::levers(survey))?)
 }
 
 /// The extension and content of each file of a plot; `None` for one that is not wanted.
 type Files = [(&'static str, Option<Vec<u8>>); 2];
 
-fn render(plots: Plots, draw: impl FnOnce() -> Result<Option<String>, Error>) -> Result<Files, Error> {
+fn render_plots(plots: Plots, draw: impl FnOnce() -> Result<Option<String>, Error>) -> Result<Files, Error> {
     let svg = if plots == Plots::None { None } else { draw()? };
     let png = svg.as_deref().filter(|_| plots == Plots::All).map(png::from_svg).transpose()?;
     Ok([("png", png), ("svg", svg.map(String::into_bytes))])

@@ -22,27 +22,27 @@ const Y_LABEL_WIDTH: f64 = 62.0;
 /// Most space for names beside the panel.
 const MAX_LABEL_WIDTH: f64 = 230.0;
 /// Heights of the two panels.
-const STACK_HEIGHT: f64 = 230.0;
-const RUNWAY_HEIGHT: f64 = 130.0;
+const STACKED_PANEL_HEIGHT: f64 = 230.0;
+const RUNWAY_PANEL_HEIGHT: f64 = 130.0;
 
 /// What can still be decided on lies at the bottom; what is gone lies on top.
-const AREAS: [(&str, &str, LineStyle); 5] = [
+const STACKED_AREAS: [(&str, &str, LineStyle); 5] = [
     ("money_uncommitted", "free", LineStyle { ink: BLUE, dash: &[] }),
     ("money_committed", "promised", LineStyle { ink: SKY, dash: &[] }),
     ("money_spent", "spent on work", LineStyle { ink: GREEN, dash: &[] }),
     ("money_diverted", "stolen", LineStyle { ink: RED, dash: &[] }),
     ("money_withdrawn", "taken by leavers", LineStyle { ink: ORANGE, dash: &[] }),
 ];
-const PAID_IN: &str = "money_paid_in";
-const PLEDGED: &str = "money_pledged";
-const RUNWAY: &str = "runway_days";
+const PAID_IN_METRIC: &str = "money_paid_in";
+const PLEDGED_METRIC: &str = "money_pledged";
+const RUNWAY_METRIC: &str = "runway_days";
 
 /// An amount over time: an area, or the line of a sum.
-struct Amount<'d> {
+struct MoneySeries<'d> {
     label: &'static str,
-    look: LineStyle,
+    line_style: LineStyle,
     /// Mean over runs at each date.
-    dates: &'d [Date],
+    values_by_date: &'d [Date],
 }
 
 /// The height of an edge between two areas at each date.
@@ -50,8 +50,8 @@ type Edge = [(f64, Option<f64>)];
 
 /// The picture of a story.
 pub fn page<'s>(story: &'s Story) -> Page<'s> {
-    let areas = AREAS.map(|(id, label, look)| Amount { label, look, dates: story.series(id) });
-    let (totals, sign) = (total_lines(story), story.scenario.currency.as_str());
+    let areas = STACKED_AREAS.map(|(id, label, line_style)| MoneySeries { label, line_style, values_by_date: story.series(id) });
+    let (totals, sign) = (total_series(story), story.scenario.currency.as_str());
     Page {
         finding: titles::money(story),
         subject: "where the money is",
@@ -61,7 +61,7 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
              off the scale.",
             story.days()
         ),
-        rows: vec![panel::row(STACK_HEIGHT), panel::row(RUNWAY_HEIGHT)],
+        rows: vec![panel::row(STACKED_PANEL_HEIGHT), panel::row(RUNWAY_PANEL_HEIGHT)],
         draw: Box::new(move |canvas, rows| {
             let note = "means over runs; the areas add up to what was paid in";
             let room = add_heading(canvas, rows[0], "Where is the money?", note);
@@ -73,19 +73,19 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
             legend::draw_right_aligned(canvas, (room.right, room.top - 25.0), &LEGEND_ENTRIES);
             // Both have the same days at the same places.
             let frame = Frame { top: room.top, bottom: room.bottom, ..frame };
-            ribbon::draw(canvas, frame, story.series(RUNWAY), Some(story.days()), "no money was spent in any run");
+            ribbon::draw(canvas, frame, story.series(RUNWAY_METRIC), Some(story.days()), "no money was spent in any run");
         }),
     }
 }
 
 /// One line where as much was paid in as is pledged, else two.
-fn total_lines<'s>(story: &'s Story) -> Vec<Amount<'s>> {
-    let (paid_in, pledged) = (story.series(PAID_IN), story.series(PLEDGED));
+fn total_series<'s>(story: &'s Story) -> Vec<MoneySeries<'s>> {
+    let (paid_in, pledged) = (story.series(PAID_IN_METRIC), story.series(PLEDGED_METRIC));
     let differs = paid_in.iter().zip(pledged).any(|(paid_in, pledged)| match (paid_in.mean, pledged.mean) {
         (Some(paid_in), Some(pledged)) => (paid_in - pledged).abs() > 1e-6 * pledged.abs(),
         _ => true,
     });
-    let line = |label, dates, dash| Amount { label, look: LineStyle { ink: BLACK, dash }, dates };
+    let line = |label, values_by_date, dash| MoneySeries { label, line_style: LineStyle { ink: BLACK, dash }, values_by_date };
     match (pledged.is_empty(), differs) {
         (true, _) => vec![line("paid in", paid_in, &[])],
         (false, false) => vec![line("pledged and paid in", paid_in, &[])],
@@ -94,18 +94,20 @@ fn total_lines<'s>(story: &'s Story) -> Vec<Amount<'s>> {
 }
 
 /// The words beside the panel, the lines first: where they meet an area that is nothing they stand above it.
-fn label_texts(areas: &[Amount], totals: &[Amount], sign: &str) -> Vec<String> {
-    let text = |one: &Amount| end(one).map_or(one.label.to_owned(), |value| format!("{} {sign}{}", one.label, amount(value)));
+fn label_texts(areas: &[MoneySeries], totals: &[MoneySeries], sign: &str) -> Vec<String> {
+    let text = |one: &MoneySeries| {
+        final_value(one).map_or(one.label.to_owned(), |value| format!("{} {sign}{}", one.label, amount(value)))
+    };
     totals.iter().chain(areas).map(text).collect()
 }
 
-fn end(amount: &Amount) -> Option<f64> {
-    amount.dates.last()?.mean
+fn final_value(amount: &MoneySeries) -> Option<f64> {
+    amount.values_by_date.last()?.mean
 }
 
 /// Draws areas from the lowest on and the lines above them, or says why there are none. The words stand right of the frame.
-fn draw_stacked_areas(canvas: &mut Canvas, frame: Frame, (areas, totals): (&[Amount], &[Amount]), texts: Vec<String>) {
-    let all = areas.iter().chain(totals).map(|amount| amount.dates);
+fn draw_stacked_areas(canvas: &mut Canvas, frame: Frame, (areas, totals): (&[MoneySeries], &[MoneySeries]), texts: Vec<String>) {
+    let all = areas.iter().chain(totals).map(|amount| amount.values_by_date);
     let most = all.clone().flatten().filter_map(|date| date.mean).fold(0.0, f64::max);
     let Some(last) = last_day(all.clone()).filter(|_| most > 0.0) else {
         return panel::draw_placeholder(canvas, frame, empty_reason(all, "nobody pays in any money"));
@@ -121,26 +123,26 @@ fn draw_stacked_areas(canvas: &mut Canvas, frame: Frame, (areas, totals): (&[Amo
         ground.stretches(edge.iter().copied()).iter().for_each(|stretch| canvas.line(stretch, THIN, WHITE));
     }
     for total in totals {
-        for stretch in ground.stretches(total.dates.iter().map(|date| (date.day, date.mean))) {
-            canvas.dashed(&stretch, THICK, total.look);
+        for stretch in ground.stretches(total.values_by_date.iter().map(|date| (date.day, date.mean))) {
+            canvas.dashed(&stretch, THICK, total.line_style);
         }
     }
     // Names stand at the ends of the lines and at the middle of the areas' ends.
     let at_end = |edge: &Edge| edge.last().and_then(|(_, level)| *level);
     let middles = edges.iter().zip(&edges[1..]).map(|(below, above)| Some((at_end(below)? + at_end(above)?) / 2.0));
-    let places = totals.iter().map(end).chain(middles).zip(totals.iter().chain(areas));
-    let label = |((value, amount), text): ((Option<f64>, &Amount), String)| {
-        Some(Label { y: ground.at(0.0, value?).1, text, look: amount.look })
+    let places = totals.iter().map(final_value).chain(middles).zip(totals.iter().chain(areas));
+    let label = |((value, amount), text): ((Option<f64>, &MoneySeries), String)| {
+        Some(Label { y: ground.at(0.0, value?).1, text, look: amount.line_style })
     };
     labels::draw(canvas, frame, MAX_LABEL_WIDTH, places.zip(texts).filter_map(label).collect());
 }
 
 /// The edges of areas, the ground first; nothing from the first absent amount on.
-fn cumulative_edges(areas: &[Amount]) -> Vec<Vec<(f64, Option<f64>)>> {
-    let mut edges = vec![areas[0].dates.iter().map(|date| (date.day, Some(0.0))).collect::<Vec<_>>()];
+fn cumulative_edges(areas: &[MoneySeries]) -> Vec<Vec<(f64, Option<f64>)>> {
+    let mut edges = vec![areas[0].values_by_date.iter().map(|date| (date.day, Some(0.0))).collect::<Vec<_>>()];
     for area in areas {
         let below = edges.last().expect("the ground is there");
-        let amounts = area.dates.iter().map(|date| date.mean).chain(std::iter::repeat(None));
+        let amounts = area.values_by_date.iter().map(|date| date.mean).chain(std::iter::repeat(None));
         let above =
             below.iter().zip(amounts).map(|(&(day, level), more)| (day, level.zip(more).map(|(level, more)| level + more)));
         edges.push(above.collect());
@@ -148,12 +150,12 @@ fn cumulative_edges(areas: &[Amount]) -> Vec<Vec<(f64, Option<f64>)>> {
     edges
 }
 
-fn fill_area(canvas: &mut Canvas, ground: &TimeAxes, area: &Amount, below: &Edge, above: &Edge) {
+fn fill_area(canvas: &mut Canvas, ground: &TimeAxes, area: &MoneySeries, below: &Edge, above: &Edge) {
     let both: Vec<(f64, Option<(f64, f64)>)> =
         below.iter().zip(above).map(|(&(day, low), &(_, high))| (day, low.zip(high))).collect();
     for piece in both.split(|(_, both)| both.is_none()).filter(|piece| piece.len() > 1) {
         let edge = |of: fn((f64, f64)) -> f64| piece.iter().filter_map(move |&(day, both)| Some(ground.at(day, of(both?))));
         let outline: Vec<(f64, f64)> = edge(|both| both.1).chain(edge(|both| both.0).rev()).collect();
-        canvas.fill(&outline, area.look.ink);
+        canvas.fill(&outline, area.line_style.ink);
     }
 }

@@ -13,8 +13,8 @@ pub struct TimeAxes {
     /// The place of the panel.
     pub frame: Frame,
     /// Time since the start, in units of so many days.
-    time: Scale,
-    unit: f64,
+    time_scale: Scale,
+    days_per_unit: f64,
     /// Values.
     pub up: Scale,
 }
@@ -23,12 +23,12 @@ impl TimeAxes {
     /// A ground that ends with the last date and holds every value up to the ends of `up`.
     pub fn new(frame: Frame, last_day: f64, up: Scale) -> TimeAxes {
         let most = ((frame.right - frame.left) / 42.0).clamp(2.0, 10.0) as u32;
-        let (time, unit) = if last_day > MAX_DAYS_ON_DAY_AXIS {
+        let (time_scale, days_per_unit) = if last_day > MAX_DAYS_ON_DAY_AXIS {
             (Scale::months(last_day / DAYS_PER_MONTH, most), DAYS_PER_MONTH)
         } else {
             (Scale::ending_at(last_day, most), 1.0)
         };
-        TimeAxes { frame, time, unit, up }
+        TimeAxes { frame, time_scale, days_per_unit, up }
     }
 
     /// Draws axes and grid.
@@ -39,14 +39,14 @@ impl TimeAxes {
 
     /// Draws the axis of time, with its unit and what stands behind it.
     pub fn along(&self, canvas: &mut Canvas, behind: &str) {
-        let unit = if self.unit > 1.0 { "months" } else { "days" };
-        along(canvas, self.frame, &self.time, "", &format!("{unit}{behind}"));
+        let unit = if self.days_per_unit > 1.0 { "months" } else { "days" };
+        along(canvas, self.frame, &self.time_scale, "", &format!("{unit}{behind}"));
     }
 
     /// Where a value lies; one beyond the scale lies at its end.
     pub fn at(&self, day: f64, value: f64) -> (f64, f64) {
         let y = self.up.at(value.clamp(self.up.min, self.up.max), self.frame.bottom, self.frame.top);
-        (self.time.at(day / self.unit, self.frame.left, self.frame.right), y)
+        (self.time_scale.at(day / self.days_per_unit, self.frame.left, self.frame.right), y)
     }
 
     /// A line through values, in stretches: broken where there is no value and cut where it leaves the scale.

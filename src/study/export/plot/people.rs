@@ -16,12 +16,12 @@ use folkmoot_base::stats::Summary;
 /// Height of the panel over time.
 const PLOT_HEIGHT: f64 = 90.0;
 
-const SATISFACTION: &str = "satisfaction";
-const EXITS: &str = "exits";
+const SATISFACTION_METRIC: &str = "satisfaction";
+const EXITS_METRIC: &str = "exits";
 
 /// The picture of a story.
 pub fn page<'s>(story: &'s Story) -> Page<'s> {
-    let shown = least_satisfied(story);
+    let shown = least_satisfied_groups(story);
     let n_groups = story.scenario.groups.len();
     let multiples: Vec<Multiple> = shown.into_iter().map(|(label, id)| Multiple { label, dates: story.series(&id) }).collect();
     Page {
@@ -48,7 +48,7 @@ const MIN_EXITS_FOR_BAND: f64 = 3.0;
 
 /// How many have left by each date.
 fn exit_series(story: &Story) -> Vec<Date> {
-    let dates = story.series(EXITS);
+    let dates = story.series(EXITS_METRIC);
     let is_few = dates.iter().filter_map(|date| date.quantiles).all(|quantiles| quantiles[4] < MIN_EXITS_FOR_BAND);
     dates.iter().map(|date| Date { quantiles: date.quantiles.filter(|_| !is_few), ..*date }).collect()
 }
@@ -63,14 +63,14 @@ fn draw_exits_by_group(canvas: &mut Canvas, room: Frame, story: &Story) {
         inks: [RED, BLUE],
     };
     let counts = story.scenario.groups.iter().map(|group| group.count);
-    let spans: Vec<Span> = counts.zip(story.groups(EXITS)).map(span).collect();
+    let spans: Vec<Span> = counts.zip(story.groups(EXITS_METRIC)).map(span).collect();
     let across = ValueAxis { measure: Notation::COUNT, unit: "", what: "members that left", why: "no run was finished" };
     interval_rows::draw(canvas, room, &spans, &across);
 }
 
 /// All groups, or those that are least satisfied in the end if there are too many; in the order of the scenario.
-fn least_satisfied(story: &Story) -> Vec<(String, String)> {
-    let groups = story.groups(SATISFACTION);
+fn least_satisfied_groups(story: &Story) -> Vec<(String, String)> {
+    let groups = story.groups(SATISFACTION_METRIC);
     let grievance = |(_, id): &(String, String)| titles::last_mean(story, id).map_or(f64::NEG_INFINITY, |mean| -mean);
     let grievances: Vec<f64> = groups.iter().map(grievance).collect();
     top_indices(&grievances, small_multiples::MAX_PANELS).into_iter().map(|idx| groups[idx].clone()).collect()

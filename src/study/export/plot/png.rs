@@ -72,7 +72,7 @@ fn encode_png(tree: &Tree) -> Result<Vec<u8>, png::EncodingError> {
         band.fill(resvg::tiny_skia::Color::WHITE);
         let transform = Transform::from_scale(PIXELS_PER_POINT, PIXELS_PER_POINT).post_translate(0.0, -(top as f32));
         resvg::render(tree, transform, &mut band.as_mut());
-        rows.write_all(without_alpha(band.data_mut()))?;
+        rows.write_all(strip_alpha(band.data_mut()))?;
     }
     rows.finish()?;
     writer.finish()?;
@@ -80,7 +80,7 @@ fn encode_png(tree: &Tree) -> Result<Vec<u8>, png::EncodingError> {
 }
 
 /// Packs opaque RGBA pixels into RGB, in place. A plain loop, because iterators take seconds per plot in the unoptimised test profile.
-fn without_alpha(pixels: &mut [u8]) -> &[u8] {
+fn strip_alpha(pixels: &mut [u8]) -> &[u8] {
     let (mut from, mut to) = (0, 0);
     while from < pixels.len() {
         (pixels[to], pixels[to + 1], pixels[to + 2]) = (pixels[from], pixels[from + 1], pixels[from + 2]);

@@ -18,10 +18,10 @@ use folkmoot_base::units::share_of;
 /// Height of the panels over time.
 const PLOT_HEIGHT: f64 = 84.0;
 
-const WEIGHT: &str = "weight_share";
+const WEIGHT_SHARE_METRIC: &str = "weight_share";
 const POWER_INDEX_METRICS: [&str; 2] = ["banzhaf", "stage_banzhaf"];
-const DEPENDENCY: &str = "dependency";
-const DECISIVE: &str = "decisive_share";
+const DEPENDENCY_METRIC: &str = "dependency";
+const DECISIVE_SHARE_METRIC: &str = "decisive_share";
 
 const TEAMS_DECIDE_NOTE: &str = "each team decides for itself";
 
@@ -40,10 +40,10 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
         format!("share of the votes in \u{2018}{name}\u{2019}, the last word on the dearest requests")
     });
     let panels = [
-        (WEIGHT, "Who holds the votes?", votes.as_str(), "nobody votes there"),
+        (WEIGHT_SHARE_METRIC, "Who holds the votes?", votes.as_str(), "nobody votes there"),
         (index, "Who could turn an outcome?", note, "no index for the rule there, or too many unequal voters to count"),
         (
-            DEPENDENCY,
+            DEPENDENCY_METRIC,
             "Whose leaving would hurt most?",
             "share of the runway that would go with the group's largest funder",
             "there is never so much money left that one funder's part would be missed",
@@ -52,7 +52,7 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
     let weights = group_importance(story, &panels.map(|(family, ..)| family));
     let looks = assign_line_styles(&weights);
     // What is true of one team only would pass for the whole.
-    let of_teams = |family: &str| family != DEPENDENCY && story.scenario.teams_decide();
+    let of_teams = |family: &str| family != DEPENDENCY_METRIC && story.scenario.teams_decide();
     let drawn = panels.map(|(family, question, note, why)| {
         let lines = group_lines(story, family, &looks);
         let has_any = lines.iter().flat_map(|line| &line.dates).any(|date| date.mean.is_some_and(|mean| mean > 0.0));
@@ -93,7 +93,7 @@ fn draw_decisive_shares(canvas: &mut Canvas, room: Frame, story: &Story, looks: 
         summary: story.summary(&id).copied(),
         inks: [look.map_or(GREY, |look| look.ink), PALE],
     };
-    let spans: Vec<Span> = story.groups(DECISIVE).into_iter().zip(looks).map(span).collect();
+    let spans: Vec<Span> = story.groups(DECISIVE_SHARE_METRIC).into_iter().zip(looks).map(span).collect();
     let why = "nothing was decided, or only several proposals together";
     let across = ValueAxis { measure: Notation::PERCENT, unit: " %", what: "share of all decisions", why };
     interval_rows::draw(canvas, room, &spans, &across);
@@ -120,7 +120,7 @@ fn group_lines(story: &Story, family: &str, looks: &[Option<LineStyle>]) -> Vec<
 }
 
 fn caption_notes(story: &Story, weights: &[f64], looks: &[Option<LineStyle>]) -> String {
-    let groups = story.groups(WEIGHT).into_iter().zip(weights.iter().zip(looks));
+    let groups = story.groups(WEIGHT_SHARE_METRIC).into_iter().zip(weights.iter().zip(looks));
     let others = groups.filter(|(_, (weight, look))| look.is_none() && **weight > 0.0);
     let names: Vec<String> = others.map(|((name, _), _)| name).collect();
     let grey = match names.len() {

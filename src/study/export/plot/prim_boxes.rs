@@ -101,35 +101,35 @@ fn draw_peeling_trajectory(canvas: &mut Canvas, room: Frame, region: &Region, wh
 
 /// Where a side lies on paper.
 struct ScatterAxis<'s> {
-    side: &'s Side,
-    reach: AxisRange,
+    input: &'s Side,
+    range: AxisRange,
 }
 
 impl ScatterAxis<'_> {
     /// With room for dots that are moved by so much.
-    fn new(side: &Side, values: impl Iterator<Item = f64> + Clone, moved: f64) -> ScatterAxis<'_> {
-        let reach = match &side.classes {
+    fn new(input: &Side, values: impl Iterator<Item = f64> + Clone, moved: f64) -> ScatterAxis<'_> {
+        let range = match &input.classes {
             Some(classes) => AxisRange { low: -0.5, high: classes.len() as f64 - 0.5 },
             None => {
-                let reach = AxisRange::covering(values, 0.06);
-                AxisRange { low: reach.low - moved, high: reach.high + moved }
+                let range = AxisRange::covering(values, 0.06);
+                AxisRange { low: range.low - moved, high: range.high + moved }
             }
         };
-        ScatterAxis { side, reach }
+        ScatterAxis { input, range }
     }
 
     /// Places that get a label.
     fn ticks(&self) -> Vec<(f64, String)> {
-        match &self.side.classes {
+        match &self.input.classes {
             Some(classes) => classes.iter().enumerate().map(|(at, name)| (at as f64, name.clone())).collect(),
-            None => self.reach.ticks(5),
+            None => self.range.ticks(5),
         }
     }
 
     /// The ends of the box, within the paper.
-    fn region(&self) -> (f64, f64) {
-        let (low, high) = self.side.region;
-        (low.unwrap_or(self.reach.low), high.unwrap_or(self.reach.high))
+    fn box_bounds(&self) -> (f64, f64) {
+        let (low, high) = self.input.region;
+        (low.unwrap_or(self.range.low), high.unwrap_or(self.range.high))
     }
 }
 
@@ -141,7 +141,7 @@ fn draw_scatter(canvas: &mut Canvas, room: Frame, sides: &[Side; 2], spots: &[Sp
     let wide = words.iter().map(|word| width_of(word, NOTE)).fold(0.0, f64::max).min(110.0);
     let frame = Frame { left: room.left + wide + 12.0, ..room };
     for ((value, _), label) in up.iter().zip(shortened(&words, 110.0, NOTE)) {
-        let y = rulers[1].reach.at(*value, frame.bottom, frame.top);
+        let y = rulers[1].range.at(*value, frame.bottom, frame.top);
         canvas.line(&[(frame.left, y), (frame.right, y)], THIN, GRID);
         canvas.text(&label, (frame.left - 7.0, y - SMALL * 0.55), Anchor::Right, NOTE);
     }
@@ -149,18 +149,18 @@ fn draw_scatter(canvas: &mut Canvas, room: Frame, sides: &[Side; 2], spots: &[Sp
     let words: Vec<&str> = along.iter().map(|(_, label)| label.as_str()).collect();
     let most = (frame.right - frame.left) / words.len().max(1) as f64 - 6.0;
     let ticks = along.iter().map(|(value, _)| *value).zip(shortened(&words, most.max(30.0), NOTE));
-    rulers[0].reach.draw_x_grid(canvas, frame, ticks, "");
+    rulers[0].range.draw_x_grid(canvas, frame, ticks, "");
     canvas.text(&sides[1].name, (frame.left, frame.top - 17.0), Anchor::Left, NOTE);
     canvas.text(&sides[0].name, ((frame.left + frame.right) / 2.0, frame.bottom + 22.0), Anchor::Middle, NOTE);
-    let ((x0, x1), (y0, y1)) = (rulers[0].region(), rulers[1].region());
-    let corner = (rulers[0].reach.at(x0, frame.left, frame.right), rulers[1].reach.at(y1, frame.bottom, frame.top));
-    let opposite = (rulers[0].reach.at(x1, frame.left, frame.right), rulers[1].reach.at(y0, frame.bottom, frame.top));
+    let ((x0, x1), (y0, y1)) = (rulers[0].box_bounds(), rulers[1].box_bounds());
+    let corner = (rulers[0].range.at(x0, frame.left, frame.right), rulers[1].range.at(y1, frame.bottom, frame.top));
+    let opposite = (rulers[0].range.at(x1, frame.left, frame.right), rulers[1].range.at(y0, frame.bottom, frame.top));
     canvas.fill_box(corner, opposite, RED.faded(0.08));
     let every = spots.len().div_ceil(MAX_DOTS).max(1);
     for wanted in [false, true] {
         for (idx, spot) in spots.iter().enumerate().filter(|(idx, spot)| idx % every == 0 && spot.inside == wanted) {
-            let [x, y] = [0, 1].map(|side| spot.at[side] + shifts[side] * jitter(idx, side));
-            let at = (rulers[0].reach.at(x, frame.left, frame.right), rulers[1].reach.at(y, frame.bottom, frame.top));
+            let [x, y] = [0, 1].map(|side| spot.at[side] + shifts[side] * jitter_offset(idx, side));
+            let at = (rulers[0].range.at(x, frame.left, frame.right), rulers[1].range.at(y, frame.bottom, frame.top));
             canvas.dot(at, if spot.inside { 2.6 } else { 1.8 }, dot_colour(spot));
         }
     }
@@ -181,7 +181,7 @@ fn jitter_amplitude(side: &Side, spots: &[Spot], which: usize) -> f64 {
 }
 
 /// From -1 to 1, the same every time; along and up spread evenly over the plane together, so that no lines appear.
-fn jitter(idx: usize, side: usize) -> f64 {
+fn jitter_offset(idx: usize, side: usize) -> f64 {
     let turned = idx as f64 * [0.754_877_666_246_692_7, 0.569_840_290_998_053_2][side];
     2.0 * (turned - turned.floor()) - 1.0
 }

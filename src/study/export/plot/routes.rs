@@ -21,9 +21,9 @@ const BOX_HALF_WIDTH: f64 = 118.0;
 /// Width of the words on an arrow, to the left and to the right of the boxes.
 const LABEL_WIDTHS: [f64; 2] = [108.0, 128.0];
 /// Space around words.
-const PAD: f64 = 7.0;
+const TEXT_PADDING: f64 = 7.0;
 /// Space at the top of a box's side, for the arrow that comes in.
-const ENTRY_HEIGHT: f64 = 15.0;
+const ENTRY_ARROW_HEIGHT: f64 = 15.0;
 const ARROW_WIDTH: f64 = 1.2;
 /// What passes, and what does not.
 const ARROW_STYLES: [LineStyle; 2] = [LineStyle { ink: BLUE, dash: &[] }, LineStyle { ink: RED, dash: &[4.0, 2.0] }];
@@ -35,9 +35,9 @@ struct StageBox<'c> {
     title: Vec<String>,
     text: Vec<String>,
     /// Words on the arrow to the box right below.
-    down: Option<Vec<String>>,
+    down_arrow_label: Option<Vec<String>>,
     /// Arrows to the left and to the right, each with its words and the height of its line.
-    sides: [Vec<(&'c Arrow, Vec<String>, f64)>; 2],
+    side_arrows: [Vec<(&'c Arrow, Vec<String>, f64)>; 2],
 }
 
 /// Draws it as SVG.
@@ -45,10 +45,10 @@ struct StageBox<'c> {
 /// # Errors
 /// When it cannot be drawn.
 pub fn draw(picture: &Picture, charts: &[Flowchart]) -> Result<String, Error> {
-    let all: Vec<Vec<StageBox>> = charts.iter().map(lay_out).collect();
+    let all: Vec<Vec<StageBox>> = charts.iter().map(lay_out_boxes).collect();
     let signs = "Solid arrows: the way of what passes. Dashed: of what is blocked, because somebody stops it, or lapses, because \
                  nothing comes of it.";
-    let heights = all.iter().map(|tiles| tiles.last().map_or(0.0, |last| last.bottom + PAD));
+    let heights = all.iter().map(|tiles| tiles.last().map_or(0.0, |last| last.bottom + TEXT_PADDING));
     general_page::draw(picture, signs, heights, |canvas, rooms| {
         for (tiles, room) in all.iter().zip(rooms) {
             draw_boxes(canvas, tiles, room.top);
@@ -57,16 +57,16 @@ pub fn draw(picture: &Picture, charts: &[Flowchart]) -> Result<String, Error> {
     })
 }
 
-fn lay_out(chart: &Flowchart) -> Vec<StageBox<'_>> {
+fn lay_out_boxes(chart: &Flowchart) -> Vec<StageBox<'_>> {
     let (mut tiles, mut top) = (Vec::new(), 0.0);
     for (idx, station) in chart.stations.iter().enumerate() {
         let [title, text] = [(&station.title, STRONG), (&station.text, WORD)]
-            .map(|(text, look)| wrap_text(text, 2.0 * (BOX_HALF_WIDTH - PAD), look));
-        let bottom = top + height_of(&title, STRONG) + height_of(&text, WORD) + 2.0 * PAD - 2.0;
-        let mut tile = StageBox { top, bottom, title, text, down: None, sides: Default::default() };
+            .map(|(text, look)| wrap_text(text, 2.0 * (BOX_HALF_WIDTH - TEXT_PADDING), look));
+        let bottom = top + height_of(&title, STRONG) + height_of(&text, WORD) + 2.0 * TEXT_PADDING - 2.0;
+        let mut tile = StageBox { top, bottom, title, text, down_arrow_label: None, side_arrows: Default::default() };
         for arrow in &station.arrows {
-            if arrow.passes && arrow.to == Destination::Station(idx + 1) && tile.down.is_none() {
-                tile.down = Some(wrap_text(&arrow.label, BOX_HALF_WIDTH + LABEL_WIDTHS[1] - PAD, WORD));
+            if arrow.passes && arrow.to == Destination::Station(idx + 1) && tile.down_arrow_label.is_none() {
+                tile.down_arrow_label = Some(wrap_text(&arrow.label, BOX_HALF_WIDTH + LABEL_WIDTHS[1] - TEXT_PADDING, WORD));
                 continue;
             }
             let side = usize::from(!arrow.passes);
@@ -74,12 +74,14 @@ fn lay_out(chart: &Flowchart) -> Vec<StageBox<'_>> {
                 Destination::Station(_) => wrap_text(&arrow.label, LABEL_WIDTHS[side], WORD),
                 Destination::End(fate) => wrap_text(&format!("{}: {fate}", arrow.label), LABEL_WIDTHS[side], WORD),
             };
-            let above = tile.sides[side].last().map_or(top + if idx == 0 { 0.0 } else { ENTRY_HEIGHT }, |(.., line)| line + PAD);
+            let above = tile.side_arrows[side]
+                .last()
+                .map_or(top + if idx == 0 { 0.0 } else { ENTRY_ARROW_HEIGHT }, |(.., line)| line + TEXT_PADDING);
             let line = above + height_of(&label, WORD);
-            tile.bottom = tile.bottom.max(line + PAD);
-            tile.sides[side].push((arrow, label, line));
+            tile.bottom = tile.bottom.max(line + TEXT_PADDING);
+            tile.side_arrows[side].push((arrow, label, line));
         }
-        top = tile.bottom + 14.0 + tile.down.as_ref().map_or(0.0, |label| height_of(label, WORD).max(PAD));
+        top = tile.bottom + 14.0 + tile.down_arrow_label.as_ref().map_or(0.0, |label| height_of(label, WORD).max(TEXT_PADDING));
         tiles.push(tile);
     }
     tiles
@@ -98,11 +100,11 @@ fn draw_boxes(canvas: &mut Canvas, tiles: &[StageBox], from: f64) {
         let top = (corner.1 + opposite.1 - height_of(&tile.title, STRONG) - height_of(&tile.text, WORD)) / 2.0 + 3.0;
         canvas.lines_at(&tile.title, (CENTRE_X, top), Anchor::Middle, look);
         canvas.lines_at(&tile.text, (CENTRE_X, top + height_of(&tile.title, STRONG)), Anchor::Middle, WORD);
-        if let Some(label) = &tile.down {
+        if let Some(label) = &tile.down_arrow_label {
             let tip = from + tiles[idx + 1].top;
-            canvas.line(&[(CENTRE_X, opposite.1), (CENTRE_X, tip - PAD)], ARROW_WIDTH, BLUE);
-            canvas.fill(&[(CENTRE_X, tip), (CENTRE_X - 3.5, tip - PAD), (CENTRE_X + 3.5, tip - PAD)], BLUE);
-            canvas.lines_at(label, (CENTRE_X + PAD, opposite.1 + PAD + 1.0), Anchor::Left, WORD);
+            canvas.line(&[(CENTRE_X, opposite.1), (CENTRE_X, tip - TEXT_PADDING)], ARROW_WIDTH, BLUE);
+            canvas.fill(&[(CENTRE_X, tip), (CENTRE_X - 3.5, tip - TEXT_PADDING), (CENTRE_X + 3.5, tip - TEXT_PADDING)], BLUE);
+            canvas.lines_at(label, (CENTRE_X + TEXT_PADDING, opposite.1 + TEXT_PADDING + 1.0), Anchor::Left, WORD);
         }
     }
 }
@@ -111,11 +113,11 @@ fn draw_boxes(canvas: &mut Canvas, tiles: &[StageBox], from: f64) {
 fn draw_side_arrows(canvas: &mut Canvas, tiles: &[StageBox], from: f64, side: usize) {
     let (out, anchor, look) = ([-1.0, 1.0][side], [Anchor::Right, Anchor::Left][side], ARROW_STYLES[side]);
     let at = |away: f64, height: f64| (CENTRE_X + out * (BOX_HALF_WIDTH + away), from + height);
-    let arrows = || tiles.iter().flat_map(|tile| &tile.sides[side]);
+    let arrows = || tiles.iter().flat_map(|tile| &tile.side_arrows[side]);
     for (arrow, label, line) in arrows() {
-        canvas.lines_at(label, at(PAD, line - height_of(label, WORD) + 1.0), anchor, WORD);
+        canvas.lines_at(label, at(TEXT_PADDING, line - height_of(label, WORD) + 1.0), anchor, WORD);
         if matches!(arrow.to, Destination::End(_)) {
-            let end = LABEL_WIDTHS[side] + PAD;
+            let end = LABEL_WIDTHS[side] + TEXT_PADDING;
             canvas.dashed(&[at(0.0, *line), at(end, *line)], ARROW_WIDTH, look);
             canvas.line(&[at(end, line - 4.0), at(end, line + 4.0)], 2.0 * ARROW_WIDTH, look.ink);
         }
@@ -123,7 +125,7 @@ fn draw_side_arrows(canvas: &mut Canvas, tiles: &[StageBox], from: f64, side: us
     let rail = |(idx, tile): (usize, &StageBox)| {
         let lines: Vec<f64> =
             arrows().filter(|(arrow, ..)| arrow.to == Destination::Station(idx)).map(|(.., line)| *line).collect();
-        let entry = tile.top + PAD + 1.0;
+        let entry = tile.top + TEXT_PADDING + 1.0;
         let span = lines.iter().fold([entry; 2], |[first, last], line| [first.min(*line), last.max(*line)]);
         (!lines.is_empty()).then_some((span, entry, lines))
     };
@@ -135,10 +137,10 @@ fn draw_side_arrows(canvas: &mut Canvas, tiles: &[StageBox], from: f64, side: us
         let taken: Vec<usize> = inner.map(|(_, lane)| *lane).collect();
         lanes.extend((0..=taken.len()).find(|lane| !taken.contains(lane)));
     }
-    let room = CENTRE_X - BOX_HALF_WIDTH - LABEL_WIDTHS[0] - 2.0 * PAD - MARGIN;
+    let room = CENTRE_X - BOX_HALF_WIDTH - LABEL_WIDTHS[0] - 2.0 * TEXT_PADDING - MARGIN;
     let apart = room / lanes.iter().copied().fold(3, usize::max) as f64;
     for (([first, last], entry, lines), lane) in rails.into_iter().zip(lanes) {
-        let away = LABEL_WIDTHS[side] + 2.0 * PAD + apart * lane as f64;
+        let away = LABEL_WIDTHS[side] + 2.0 * TEXT_PADDING + apart * lane as f64;
         canvas.dashed(&[at(away, first), at(away, last)], ARROW_WIDTH, look);
         for line in lines.into_iter().chain([entry]) {
             canvas.dashed(&[at(away, line), at(0.0, line)], ARROW_WIDTH, look);
@@ -146,6 +148,6 @@ fn draw_side_arrows(canvas: &mut Canvas, tiles: &[StageBox], from: f64, side: us
                 canvas.dot(at(away, line), 2.4, look.ink);
             }
         }
-        canvas.fill(&[at(0.0, entry), at(PAD, entry - 3.5), at(PAD, entry + 3.5)], look.ink);
+        canvas.fill(&[at(0.0, entry), at(TEXT_PADDING, entry - 3.5), at(TEXT_PADDING, entry + 3.5)], look.ink);
     }
 }

@@ -18,7 +18,7 @@ pub fn draw(picture: &Picture, planes: &[Plane]) -> Result<String, Error> {
     let tracks =
         planes.iter().take(1).flat_map(|plane| plane.tracks.iter().enumerate()).filter(|(_, track)| !track.points.is_empty());
     let key: Vec<_> = tracks
-        .map(|(at, track)| (track_style(at), track, wrap_text(&track.name, WIDTH - 2.0 * MARGIN - LEGEND_INDENT, NAME)))
+        .map(|(at, track)| (series_style(at), track, wrap_text(&track.name, WIDTH - 2.0 * MARGIN - LEGEND_INDENT, NAME)))
         .collect();
     let heights = [panel::row(220.0), key.iter().map(|(.., lines)| height_of(lines, NAME)).sum()];
     general_page::draw(picture, "Thin lines are 95 % intervals.", heights.into_iter(), |canvas, rooms| {
@@ -39,7 +39,7 @@ pub fn draw(picture: &Picture, planes: &[Plane]) -> Result<String, Error> {
     })
 }
 
-fn track_style(track: usize) -> LineStyle {
+fn series_style(track: usize) -> LineStyle {
     let coloured = track.checked_sub(1).and_then(|at| LINE_STYLES.into_iter().filter(|look| look.ink != BLACK).cycle().nth(at));
     coloured.unwrap_or(LineStyle { ink: BLACK, dash: &[] })
 }
@@ -56,9 +56,9 @@ fn draw_panel(canvas: &mut Canvas, plane: &Plane, room: Frame) {
     along(canvas, frame, &across, plane.across.1, &plane.across.0);
     let at = |x: f64, y: f64| (across.at(x, frame.left, frame.right), up.at(y, frame.bottom, frame.top));
     for (idx, track) in plane.tracks.iter().enumerate().rev() {
-        let ink = track_style(idx).ink;
+        let ink = series_style(idx).ink;
         if track.points.len() > 1 {
-            canvas.dashed(&track.points.iter().map(|[x, y]| at(x[1], y[1])).collect::<Vec<_>>(), THICK, track_style(idx));
+            canvas.dashed(&track.points.iter().map(|[x, y]| at(x[1], y[1])).collect::<Vec<_>>(), THICK, series_style(idx));
         }
         for [x, y] in &track.points {
             canvas.dot(at(x[1], y[1]), 4.3, WHITE);

@@ -27,7 +27,7 @@ const SCATTER_HEIGHT: f64 = 170.0;
 /// Space above what stands below, for a word on an upright axis.
 const PANEL_GAP: f64 = 24.0;
 
-const DIAGONAL_CAPTION: &str = " Below the thin line effects differ less from place to place than they are large.";
+const DIAGONAL_LINE_CAPTION: &str = " Below the thin line effects differ less from place to place than they are large.";
 
 const CAPTION: &str = "Dots are estimates, lines their 95 % intervals. In 19 of 20 studies no input \
     without influence goes beyond its grey tick: dots beyond it are blue, others grey and hollow.";
@@ -45,9 +45,9 @@ pub fn draw(picture: &Picture, outcomes: &[Block]) -> Result<String, Error> {
         panel::row(ranking_height(ranking)) + below
     };
     let spreads = outcomes.iter().any(|(_, beside)| matches!(beside, Some(Beside::Spread(..))));
-    let signs = format!("{CAPTION}{}", if spreads { DIAGONAL_CAPTION } else { "" });
+    let signs = format!("{CAPTION}{}", if spreads { DIAGONAL_LINE_CAPTION } else { "" });
     general_page::draw(picture, &signs, outcomes.iter().map(high), |canvas, rooms| {
-        outcomes.iter().zip(rooms).for_each(|(outcome, room)| draw_outcome(canvas, outcome, *room));
+        outcomes.iter().zip(rooms).for_each(|(outcome, room)| draw_outcome_panels(canvas, outcome, *room));
     })
 }
 
@@ -64,7 +64,7 @@ fn second_panel_height(beside: &Beside, ranking: &Ranking<Influence>) -> f64 {
     }
 }
 
-fn draw_outcome(canvas: &mut Canvas, (ranking, beside): &Block, room: Frame) {
+fn draw_outcome_panels(canvas: &mut Canvas, (ranking, beside): &Block, room: Frame) {
     let room = panel::add_heading(canvas, room, &ranking.heading, &ranking.note);
     draw_dot_plot(canvas, Frame { bottom: room.top + ranking_height(ranking), ..room }, &ranking.rows, &ranking.what);
     let Some(beside) = beside else { return };

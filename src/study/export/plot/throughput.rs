@@ -15,18 +15,18 @@ use super::titles;
 /// Height of a panel over time.
 const PLOT_HEIGHT: f64 = 130.0;
 
-const DECIDED: &str = "decisions_per_month";
-const DELIVERED: &str = "delivered_value_per_month";
-const DELAY: &str = "delay_median_days";
+const DECISION_RATE_METRIC: &str = "decisions_per_month";
+const DELIVERED_VALUE_METRIC: &str = "delivered_value_per_month";
+const MEDIAN_DELAY_METRIC: &str = "delay_median_days";
 
 /// The picture of a story.
 pub fn page<'s>(story: &'s Story) -> Page<'s> {
     let n_kinds = story.scenario.kinds.len();
-    let decided = ("How much gets decided?", "decisions in the 30 days before", DECIDED, "shorter than 30 days");
+    let decided = ("How much gets decided?", "decisions in the 30 days before", DECISION_RATE_METRIC, "shorter than 30 days");
     let note = "worth times size of the work completed in the 30 days before; harmful work counts against it";
-    let delivered = ("How much good gets done?", note, DELIVERED, "shorter than 30 days");
+    let delivered = ("How much good gets done?", note, DELIVERED_VALUE_METRIC, "shorter than 30 days");
     // Where nobody works, as in a foundation that only gives, it would be a line at 0.
-    let works = story.series(DELIVERED).iter().any(|date| date.mean.is_some_and(|mean| mean.abs() > 0.0));
+    let works = story.series(DELIVERED_VALUE_METRIC).iter().any(|date| date.mean.is_some_and(|mean| mean.abs() > 0.0));
     let over: Vec<_> = [decided].into_iter().chain(works.then_some(delivered)).collect();
     Page {
         finding: titles::throughput(story),
@@ -42,7 +42,7 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
             let note = "half of the decisions of a kind take no longer than";
             let room = add_heading(canvas, rows[over.len()], "Which decisions take longest?", note);
             let span = |(label, id): (String, String)| Span { label, summary: story.summary(&id).copied(), inks: [RED, BLUE] };
-            let spans: Vec<Span> = story.kinds(DELAY).into_iter().map(span).collect();
+            let spans: Vec<Span> = story.kinds(MEDIAN_DELAY_METRIC).into_iter().map(span).collect();
             let what = "days from submission to decision";
             let across = ValueAxis { measure: Notation::DAYS, unit: "", what, why: "no decision in any run" };
             interval_rows::draw(canvas, room, &spans, &across);

@@ -10,7 +10,7 @@ pub fn last_mean(story: &Story, id: &str) -> Option<f64> {
 }
 
 /// Of a hundred.
-fn per_hundred(share: f64) -> String {
+fn format_per_hundred(share: f64) -> String {
     let number = 100.0 * share;
     if number > 0.0 && number < 0.5 { "under 1".to_owned() } else { with_places(number, 0) }
 }
@@ -22,7 +22,7 @@ pub fn power(story: &Story) -> Option<String> {
     known.sort_by(|one, other| other.1.mean.total_cmp(&one.1.mean));
     let [(name, first), (_, second), ..] = known.as_slice() else { return None };
     let is_sure = first.interval?.low > second.interval?.high;
-    is_sure.then(|| format!("Nobody turns as many decisions as the {name}: {} of 100", per_hundred(first.mean)))
+    is_sure.then(|| format!("Nobody turns as many decisions as the {name}: {} of 100", format_per_hundred(first.mean)))
 }
 
 /// How much is decided, and how fast.
@@ -35,7 +35,7 @@ pub fn throughput(story: &Story) -> Option<String> {
 /// Both errors.
 pub fn errors(story: &Story) -> Option<String> {
     let (harm, good) = (story.summary("harm_passed_share")?, story.summary("good_blocked_share")?);
-    let (passed, stopped) = (per_hundred(harm.mean), per_hundred(good.mean));
+    let (passed, stopped) = (format_per_hundred(harm.mean), format_per_hundred(good.mean));
     Some(format!("Of 100 harmful proposals {passed} pass, of 100 good ones {stopped} are stopped"))
 }
 
@@ -44,9 +44,9 @@ pub fn money(story: &Story) -> Option<String> {
     let sign = &story.scenario.currency;
     let paid_in = last_mean(story, "money_paid_in").filter(|paid_in| *paid_in > 0.0)?;
     let [spent, taken] = ["money_spent", "money_diverted"].map(|id| last_mean(story, id).map(|money| money / paid_in));
-    let part = |share: f64| match per_hundred(share).strip_prefix("under ") {
+    let part = |share: f64| match format_per_hundred(share).strip_prefix("under ") {
         Some(number) => format!("under {sign}{number}"),
-        None => format!("{sign}{}", per_hundred(share)),
+        None => format!("{sign}{}", format_per_hundred(share)),
     };
     let taken = taken.filter(|taken| *taken > 0.0).map(part);
     let taken = taken.map_or_else(|| "none was stolen".to_owned(), |taken| format!("{taken} were stolen"));

@@ -73,13 +73,13 @@ fn is_sampled(dot: &Dot) -> bool {
 /// Seats that lie on each other.
 struct Cluster<'s> {
     dot: Dot<'s>,
-    names: Vec<&'s str>,
+    seat_names: Vec<&'s str>,
 }
 
 impl Cluster<'_> {
     /// The first names, and how many more.
     fn label(&self) -> String {
-        match self.names.as_slice() {
+        match self.seat_names.as_slice() {
             [first, second, rest @ ..] if rest.len() > 1 => format!("{first}, {second} and {} more", rest.len()),
             few => few.join(", "),
         }
@@ -95,8 +95,8 @@ fn cluster_dots<'s>(dots: &[Dot<'s>]) -> Vec<Cluster<'s>> {
     sorted.sort_by_key(|dot| std::cmp::Reverse(place(dot)));
     for dot in sorted {
         match spots.last_mut() {
-            Some(spot) if place(&spot.dot) == place(dot) => spot.names.push(dot.name),
-            _ => spots.push(Cluster { dot: *dot, names: vec![dot.name] }),
+            Some(spot) if place(&spot.dot) == place(dot) => spot.seat_names.push(dot.name),
+            _ => spots.push(Cluster { dot: *dot, seat_names: vec![dot.name] }),
         }
     }
     spots

@@ -18,7 +18,7 @@ pub struct Lever {
 }
 
 /// The longest step, in units of the shortest, from which on small numbers would lie on each other.
-const LOG_SCALE_STEP_RATIO: f64 = 7.5;
+const MIN_LOG_SCALE_STEP_RATIO: f64 = 7.5;
 
 impl Lever {
     /// A lever by its cells, one per setting.
@@ -62,7 +62,7 @@ fn needs_log_scale(numbers: &[f64]) -> bool {
     let sorted = distinct(numbers);
     let steps = sorted.windows(2).map(|pair| pair[1] - pair[0]);
     let (shortest, longest) = steps.fold((f64::INFINITY, 0.0_f64), |(low, high), step| (low.min(step), high.max(step)));
-    sorted.len() > 2 && sorted[0] > 0.0 && longest > LOG_SCALE_STEP_RATIO * shortest
+    sorted.len() > 2 && sorted[0] > 0.0 && longest > MIN_LOG_SCALE_STEP_RATIO * shortest
 }
 
 #[cfg(test)]

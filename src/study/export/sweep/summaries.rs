@@ -53,7 +53,7 @@ pub fn summarise_points(plan: &Plan, rows: &Rows, order: &[u32], threads: &Threa
         plan.points.iter().map(|point| Decisiveness::new(&point.scenario, columns(&point.places))).collect();
     pooled::pool_runs(rows, &mut pools, |row| order[row] as usize)?;
     let spread = Offsets::new(plan, order);
-    let settings = plan_settings(plan);
+    let settings = group_points_by_setting(plan);
     let mut reported = BTreeMap::new();
     let mut points: Vec<Vec<Statistics>> = plan.points.iter().map(|_| Vec::with_capacity(plan.columns.len())).collect();
     let at_once = COLUMNS_PER_THREAD * threads.current_num_threads();
@@ -63,7 +63,7 @@ pub fn summarise_points(plan: &Plan, rows: &Rows, order: &[u32], threads: &Threa
             spread.column(rows, column, by_point)?;
             let mut answers = spread.statistics_by_point(by_point, plan.columns[column].unit.kind());
             pools.iter().zip(&mut answers).for_each(|(pooled, answer)| pooled.correct(column, answer));
-            let sights = plan.reported.contains(&column).then(|| spread.sights(&settings, column, &answers, by_point));
+            let sights = plan.reported.contains(&column).then(|| spread.summarise_all(&settings, column, &answers, by_point));
             Ok((answers, sights))
         };
         let columns = group.clone().into_par_iter().with_min_len(COLUMNS_PER_THREAD);
@@ -92,12 +92,12 @@ pub fn read_back(folder: &Folder, plan: &Plan) -> Result<SweepSummary, Error> {
     points.iter_mut().for_each(|answers| answers.resize(plan.columns.len(), Statistics::default()));
     let (order, columns) = read_reported_columns(folder, plan, &numbers)?;
     let spread = Offsets::new(plan, &order);
-    let settings = plan_settings(plan);
+    let settings = group_points_by_setting(plan);
     let sights = |(&column, values): (&usize, &Vec<f64>)| {
         let answers: Vec<Statistics> = points.iter().map(|answers| answers[column]).collect();
         let mut by_point = vec![f64::NAN; values.len()];
-        spread.scatter_by_point(0, values, &mut spread.starts.clone(), &mut by_point);
-        spread.sights(&settings, column, &answers, &by_point)
+        spread.arrange_by_point(0, values, &mut spread.point_starts.clone(), &mut by_point);
+        spread.summarise_all(&settings, column, &answers, &by_point)
     };
     let sights = plan.reported.iter().zip(&columns).map(sights).collect();
     Ok(SweepSummary { points, settings, sights, undrawn: None })
@@ -124,7 +124,7 @@ fn read_reported_columns(
 }
 
 /// The points by settings of the levers.
-fn plan_settings(plan: &Plan) -> Settings {
+fn group_points_by_setting(plan: &Plan) -> Settings {
     let roles: Vec<Option<Role>> = plan.axes.iter().map(|axis| Some(axis.role)).collect();
     let differ = plan.has_seeds() || plan.varies_seed();
     let placed = plan.points.iter().map(|point| (point.values.as_slice(), differ.then(|| point.scenario.seed.to_string())));
@@ -134,32 +134,32 @@ fn plan_settings(plan: &Plan) -> Settings {
 /// Where the values of each point are once they lie side by side.
 pub struct Offsets<'p> {
     plan: &'p Plan,
-    order: &'p [u32],
+    point_of_row: &'p [u32],
     /// First place of each point, and the end.
-    starts: Vec<usize>,
+    point_starts: Vec<usize>,
 }
 
 impl<'p> Offsets<'p> {
     /// For rows of which `order` holds the point of each.
     pub fn new(plan: &'p Plan, order: &'p [u32]) -> Offsets<'p> {
-        let mut starts = vec![0; plan.points.len() + 1];
-        order.iter().for_each(|point| starts[*point as usize + 1] += 1);
-        for point in 1..starts.len() {
-            starts[point] += starts[point - 1];
+        let mut point_starts = vec![0; plan.points.len() + 1];
+        order.iter().for_each(|point| point_starts[*point as usize + 1] += 1);
+        for point in 1..point_starts.len() {
+            point_starts[point] += point_starts[point - 1];
         }
-        Offsets { plan, order, starts }
+        Offsets { plan, point_of_row: order, point_starts }
     }
 
     /// Puts a column of the rows into `by_point`, point by point.
     pub fn column(&self, rows: &Rows, column: usize, by_point: &mut Vec<f64>) -> Result<(), Error> {
-        by_point.resize(self.order.len(), f64::NAN);
-        let mut places = self.starts.clone();
-        rows.each_part(&(column..column + 1), |first, values| self.scatter_by_point(first, &values[0], &mut places, by_point))
+        by_point.resize(self.point_of_row.len(), f64::NAN);
+        let mut places = self.point_starts.clone();
+        rows.each_part(&(column..column + 1), |first, values| self.arrange_by_point(first, &values[0], &mut places, by_point))
     }
 
     /// Puts the values of rows from `first` on where their points have theirs, each in the order of its replicates.
-    fn scatter_by_point(&self, first: usize, values: &[f64], places: &mut [usize], by_point: &mut [f64]) {
-        for (point, value) in self.order[first..].iter().zip(values) {
+    fn arrange_by_point(&self, first: usize, values: &[f64], places: &mut [usize], by_point: &mut [f64]) {
+        for (point, value) in self.point_of_row[first..].iter().zip(values) {
             let place = &mut places[*point as usize];
             by_point[*place] = *value;
             *place += 1;
@@ -168,7 +168,7 @@ impl<'p> Offsets<'p> {
 
     /// The values of a point.
     pub fn of<'v>(&self, point: usize, by_point: &'v [f64]) -> &'v [f64] {
-        &by_point[self.starts[point]..self.starts[point + 1]]
+        &by_point[self.point_starts[point]..self.point_starts[point + 1]]
     }
 
     /// What each point says.
@@ -183,8 +183,8 @@ impl<'p> Offsets<'p> {
     }
 
     /// What each setting of the levers says.
-    fn sights(&self, settings: &Settings, column: usize, answers: &[Statistics], by_point: &[f64]) -> Vec<Sight> {
-        let (metric, values) = (&self.plan.columns[column], PointColumn { spread: self, by_point });
+    fn summarise_all(&self, settings: &Settings, column: usize, answers: &[Statistics], point_values: &[f64]) -> Vec<Sight> {
+        let (metric, values) = (&self.plan.columns[column], ColumnByPoint { offsets: self, point_values });
         let kind = metric.unit.kind();
         let summary = |setting: usize| {
             let mut points = settings.points(setting).map(|(_, point)| point);
@@ -201,14 +201,14 @@ impl<'p> Offsets<'p> {
 }
 
 /// A column that lies point by point.
-struct PointColumn<'s> {
-    spread: &'s Offsets<'s>,
-    by_point: &'s [f64],
+struct ColumnByPoint<'s> {
+    offsets: &'s Offsets<'s>,
+    point_values: &'s [f64],
 }
 
-impl Values for PointColumn<'_> {
+impl Values for ColumnByPoint<'_> {
     fn of(&self, point: usize) -> impl Iterator<Item = (u64, f64)> {
-        let values = self.spread.of(point, self.by_point).iter();
+        let values = self.offsets.of(point, self.point_values).iter();
         values.enumerate().filter(|(_, value)| !value.is_nan()).map(|(replicate, value)| (replicate as u64, *value))
     }
 }

@@ -1,4 +1,4 @@
-//! `columns.csv`: the data dictionary for every table. Metrics come from their registry; other columns are defined in [`fixed_rows`].
+//! `columns.csv`: the data dictionary for every table. Metrics come from their registry; other columns are defined in [`fixed_column_rows`].
 
 pub(super) mod fixed;
 
@@ -72,19 +72,19 @@ type Row = [String; 7];
 
 /// The table for a scenario; `raw` says whether the course of every run is kept.
 pub fn columns(scenario: &Scenario, raw: bool) -> Vec<u8> {
-    columns_of_runs(scenario, &Columns::of(scenario).all().cloned().collect::<Vec<Column>>(), raw)
+    run_columns_csv(scenario, &Columns::of(scenario).all().cloned().collect::<Vec<Column>>(), raw)
 }
 
 /// The table for runs of a scenario that record these metrics.
-pub(crate) fn columns_of_runs(scenario: &Scenario, columns: &[Column], raw: bool) -> Vec<u8> {
+pub(crate) fn run_columns_csv(scenario: &Scenario, columns: &[Column], raw: bool) -> Vec<u8> {
     let mut rows = vec![HEADER.map(str::to_owned)];
     for (file, part) in [(RUNS, OF_RUNS), (SERIES, OF_SERIES), (SUMMARY, OF_SUMMARY), (TIMING, OF_TIMING)] {
-        rows.extend(fixed_rows(file, part));
+        rows.extend(fixed_column_rows(file, part));
     }
     let count = |&(name, definition)| [STAGES, name, COUNT[0], "", definition, COUNT[1], "statistic"].map(str::to_owned);
-    rows.extend(fixed_rows(STAGES, OF_STAGES).chain(StageCounts::COLUMNS.iter().map(count)));
+    rows.extend(fixed_column_rows(STAGES, OF_STAGES).chain(StageCounts::COLUMNS.iter().map(count)));
     if !scenario.without.is_empty() {
-        rows.extend(fixed_rows(WITHOUT, OF_WITHOUT));
+        rows.extend(fixed_column_rows(WITHOUT, OF_WITHOUT));
     }
     rows.extend(columns.iter().map(metric_row));
     if raw {
@@ -99,10 +99,10 @@ fn raw_series_rows<'c>(dated: impl Iterator<Item = &'c Column>) -> impl Iterator
         let [_, id, unit, direction, definition, range, role] = metric_row(column);
         [RAW.to_owned(), id, unit, direction, definition + " Value at the reporting date.", range, role]
     };
-    fixed_rows(RAW, OF_RAW).chain(dated.map(at_date).collect::<Vec<Row>>())
+    fixed_column_rows(RAW, OF_RAW).chain(dated.map(at_date).collect::<Vec<Row>>())
 }
 
-fn fixed_rows(file: &'static str, columns: &'static [Definition]) -> impl Iterator<Item = Row> {
+fn fixed_column_rows(file: &'static str, columns: &'static [Definition]) -> impl Iterator<Item = Row> {
     columns.iter().map(move |Definition { name, role, unit, range, definition }| {
         [file, name, unit, "", definition, range, role].map(str::to_owned)
     })
@@ -115,20 +115,20 @@ fn metric_row(column: &Column) -> Row {
 
 /// The table for a sweep: its rows, summaries and series have a column per axis; `raw` as for [`columns`].
 pub fn columns_of_sweep(plan: &Plan, raw: bool) -> Vec<u8> {
-    let mut rows = vec![HEADER.map(str::to_owned), point_row(POINTS)];
+    let mut rows = vec![HEADER.map(str::to_owned), point_column_row(POINTS)];
     rows.extend(axis_rows(plan, POINTS, |_| true));
     if plan.has_seeds() {
-        const OF_WORLD: &str =
+        const SEED_COLUMN_DEFINITION: &str =
             "Seed of the world: points with the same seed use common random numbers. `run --seed` reproduces its rows.";
-        rows.push([POINTS, SEED, "", "", OF_WORLD, "whole, 0 and up", "dice"].map(str::to_owned));
+        rows.push([POINTS, SEED, "", "", SEED_COLUMN_DEFINITION, "whole, 0 and up", "dice"].map(str::to_owned));
     }
-    rows.extend(fixed_rows(RUNS, OF_RUNS));
+    rows.extend(fixed_column_rows(RUNS, OF_RUNS));
     rows.extend(axis_rows(plan, RUNS, |_| true));
     let series = (!plan.dated.is_empty()).then_some((SERIES, OF_SERIES));
     for (file, part) in std::iter::once((SUMMARY, OF_SUMMARY)).chain(series) {
-        rows.push(point_row(file));
+        rows.push(point_column_row(file));
         rows.extend(axis_rows(plan, file, |_| true));
-        rows.extend(fixed_rows(file, part));
+        rows.extend(fixed_column_rows(file, part));
     }
     if !plan.rows_are_points() {
         rows.push(["design.csv", "row", "count", "", "Row of the design, from 0.", "whole, 0 and up", "key"].map(str::to_owned));
@@ -137,10 +137,10 @@ pub fn columns_of_sweep(plan: &Plan, raw: bool) -> Vec<u8> {
     }
     for (file, part, more) in [(SETTINGS, OF_SUMMARY, OF_WORST), (CONTRASTS, OF_CONTRASTS, &[])] {
         rows.extend(axis_rows(plan, file, |axis| axis.role == Role::Lever));
-        rows.extend(fixed_rows(file, part).chain(fixed_rows(file, more)));
+        rows.extend(fixed_column_rows(file, part).chain(fixed_column_rows(file, more)));
     }
     for (file, part) in [("boxes.csv", OF_BOXES), ("peeling.csv", OF_PEELING), (TIMING, OF_TIMING)] {
-        rows.extend(fixed_rows(file, part));
+        rows.extend(fixed_column_rows(file, part));
     }
     rows.extend(plan.columns.iter().map(metric_row));
     if raw && !plan.dated.is_empty() {
@@ -149,10 +149,10 @@ pub fn columns_of_sweep(plan: &Plan, raw: bool) -> Vec<u8> {
     table::csv(rows)
 }
 
-fn point_row(file: &str) -> Row {
-    const POINT: &str =
+fn point_column_row(file: &str) -> Row {
+    const POINT_COLUMN_DEFINITION: &str =
         "First digits of the hash of the scenario at the point with its seed: the same point has the same id everywhere.";
-    [file, "point", "", "", POINT, "text", "key"].map(str::to_owned)
+    [file, "point", "", "", POINT_COLUMN_DEFINITION, "text", "key"].map(str::to_owned)
 }
 
 /// The axes of a table, each with what its values are.

@@ -8,9 +8,9 @@ use folkmoot_base::dice::{Key, Purpose};
 /// # Source
 /// McKay, Beckman and Conover, "A comparison of three methods for selecting values of input variables" (1979).
 pub fn latin_hypercube(n: usize, source: &Source) -> Vec<Sample> {
-    let dice = source.dice();
+    let dice = source.design_rng();
     let mut samples = vec![Vec::with_capacity(source.paths.len()); n];
-    for key in source.keys() {
+    for key in source.axis_rng_keys() {
         let mut order = dice.stream(Purpose::Design, key, Key::of("slices"), 0);
         let mut slices: Vec<(f64, usize)> = (0..n).map(|slice| (order.uniform(), slice)).collect();
         slices.sort_by(|a, b| a.0.total_cmp(&b.0));

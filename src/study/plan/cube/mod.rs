@@ -26,20 +26,20 @@ pub struct Source<'p> {
 
 impl Source<'_> {
     /// The dice of all designs under a seed.
-    fn dice(&self) -> Dice {
+    fn design_rng(&self) -> Dice {
         Dice::new(self.seed, 0)
     }
 
     /// Addresses of the axes.
-    fn keys(&self) -> impl Iterator<Item = Key> + '_ {
+    fn axis_rng_keys(&self) -> impl Iterator<Item = Key> + '_ {
         self.paths.iter().map(|path| Key::of(path))
     }
 }
 
 /// `n` samples, each axis drawn independently.
 pub fn random(n: usize, source: &Source) -> Vec<Sample> {
-    let dice = source.dice();
-    let mut streams: Vec<_> = source.keys().map(|key| dice.stream(Purpose::Design, key, Key::of("random"), 0)).collect();
+    let dice = source.design_rng();
+    let mut streams: Vec<_> = source.axis_rng_keys().map(|key| dice.stream(Purpose::Design, key, Key::of("random"), 0)).collect();
     (0..n).map(|_| streams.iter_mut().map(|stream| stream.uniform()).collect()).collect()
 }
 

@@ -8,13 +8,13 @@ use folkmoot_base::dice::{Key, Purpose};
 pub const MAX_SOBOL_DIMENSIONS: usize = 40;
 
 /// Bits of a coordinate.
-const BITS: usize = 32;
+const COORDINATE_BITS: usize = 32;
 
 /// Degree and inner coefficients of a primitive polynomial, and the first direction numbers; from the second axis on.
 ///
 /// # Source
 /// Joe and Kuo, "Constructing Sobol sequences with better two-dimensional projections" (2008), `new-joe-kuo-6.21201`.
-const DIRECTIONS: [(u32, &[u32]); MAX_SOBOL_DIMENSIONS - 1] = [
+const JOE_KUO_TABLE: [(u32, &[u32]); MAX_SOBOL_DIMENSIONS - 1] = [
     (0, &[1]),
     (1, &[1, 3]),
     (1, &[1, 3, 1]),
@@ -64,7 +64,7 @@ const DIRECTIONS: [(u32, &[u32]); MAX_SOBOL_DIMENSIONS - 1] = [
 /// # Source
 /// Sobol' (1967); Owen's nested uniform scrambling, "Randomly permuted (t,m,s)-nets and (t,s)-sequences" (1995).
 pub fn sobol(n: usize, source: &Source) -> Vec<Sample> {
-    let keys: Vec<Key> = source.keys().collect();
+    let keys: Vec<Key> = source.axis_rng_keys().collect();
     scrambled_points(n, &keys, source)
 }
 
@@ -77,7 +77,7 @@ pub fn sobol(n: usize, source: &Source) -> Vec<Sample> {
 /// Saltelli et al., "Variance based sensitivity analysis of model output" (2010).
 pub fn saltelli(n: usize, source: &Source) -> Vec<Sample> {
     let axes = source.paths.len();
-    let keys: Vec<Key> = source.keys().chain(source.keys().map(|key| key.nth(1))).collect();
+    let keys: Vec<Key> = source.axis_rng_keys().chain(source.axis_rng_keys().map(|key| key.nth(1))).collect();
     scrambled_points(n, &keys, source).iter().flat_map(|both| saltelli_block(both, axes)).collect()
 }
 
@@ -93,12 +93,12 @@ fn saltelli_block(both: &[f64], axes: usize) -> Vec<Sample> {
 }
 
 fn scrambled_points(n: usize, keys: &[Key], source: &Source) -> Vec<Sample> {
-    let dice = source.dice();
+    let dice = source.design_rng();
     let mut samples = vec![Vec::with_capacity(keys.len()); n];
     for (dimension, key) in keys.iter().enumerate() {
         let place = dice.uniform(Purpose::Design, *key, Key::of("scramble"), 0);
         let scramble = Key(place.to_bits());
-        let directions = directions(dimension);
+        let directions = direction_numbers(dimension);
         for (idx, sample) in samples.iter_mut().enumerate() {
             let bits = owen_scramble(coordinate(idx as u64, &directions), scramble);
             sample.push((f64::from(bits) + 0.5) / 4_294_967_296.0);
@@ -108,17 +108,17 @@ fn scrambled_points(n: usize, keys: &[Key], source: &Source) -> Vec<Sample> {
 }
 
 /// The directions of an axis, highest bit first.
-fn directions(dimension: usize) -> [u32; BITS] {
+fn direction_numbers(dimension: usize) -> [u32; COORDINATE_BITS] {
     assert!(dimension < MAX_SOBOL_DIMENSIONS, "the table of directions has {MAX_SOBOL_DIMENSIONS} axes");
     if dimension == 0 {
-        return std::array::from_fn(|bit| 1 << (BITS - 1 - bit));
+        return std::array::from_fn(|bit| 1 << (COORDINATE_BITS - 1 - bit));
     }
-    let mut directions = [0; BITS];
-    let (coefficients, first) = DIRECTIONS[dimension - 1];
+    let mut directions = [0; COORDINATE_BITS];
+    let (coefficients, first) = JOE_KUO_TABLE[dimension - 1];
     let degree = first.len();
-    for bit in 0..BITS {
+    for bit in 0..COORDINATE_BITS {
         directions[bit] = if bit < degree {
-            first[bit] << (BITS - 1 - bit)
+            first[bit] << (COORDINATE_BITS - 1 - bit)
         } else {
             let before = directions[bit - degree];
             let inner = (1..degree).filter(|place| coefficients >> (degree - 1 - place) & 1 == 1);
@@ -129,15 +129,15 @@ fn directions(dimension: usize) -> [u32; BITS] {
 }
 
 /// The `idx`-th coordinate of an axis, by the digits of `idx` themselves rather than its Gray code.
-fn coordinate(idx: u64, directions: &[u32; BITS]) -> u32 {
-    let set = (0..BITS).filter(|bit| idx >> bit & 1 == 1);
+fn coordinate(idx: u64, directions: &[u32; COORDINATE_BITS]) -> u32 {
+    let set = (0..COORDINATE_BITS).filter(|bit| idx >> bit & 1 == 1);
     set.fold(0, |sum, bit| sum ^ directions[bit])
 }
 
 /// Turns each bit by a coin that depends on all bits above it.
 fn owen_scramble(bits: u32, scramble: Key) -> u32 {
-    (0..BITS).fold(0, |made, bit| {
-        let below = BITS - 1 - bit;
+    (0..COORDINATE_BITS).fold(0, |made, bit| {
+        let below = COORDINATE_BITS - 1 - bit;
         let above = u64::from(bits) >> below >> 1;
         // A leading one tells `01` from `001`.
         let coin = scramble.nth(above | 1 << bit).0 >> 63;
@@ -151,7 +151,7 @@ mod tests {
 
     /// Unscrambled coordinates in units of 1/8.
     fn eighths(dimension: usize) -> Vec<u32> {
-        let directions = directions(dimension);
+        let directions = direction_numbers(dimension);
         (0..8).map(|idx| coordinate(idx, &directions) >> 29).collect()
     }
 
@@ -171,7 +171,7 @@ mod tests {
     #[test]
     fn every_slice_of_every_axis_holds_one_point_scrambled_or_not() {
         for axis in 0..MAX_SOBOL_DIMENSIONS {
-            let directions = directions(axis);
+            let directions = direction_numbers(axis);
             for scramble in [None, Some(Key(9))] {
                 let mut slices: Vec<u32> = (0..256)
                     .map(|idx| coordinate(idx, &directions))
@@ -203,7 +203,7 @@ mod tests {
         let rows = |n: u64, axes: usize| {
             let of = |point: u64| {
                 let gray = point ^ (point >> 1);
-                let place = |dimension| f64::from(coordinate(gray, &directions(dimension))) / 4_294_967_296.0 * 8.0;
+                let place = |dimension| f64::from(coordinate(gray, &direction_numbers(dimension))) / 4_294_967_296.0 * 8.0;
                 saltelli_block(&(0..2 * axes).map(place).collect::<Vec<f64>>(), axes)
             };
             let digits = |row: Vec<f64>| row.iter().fold(0, |number, place| 10 * number + *place as u32);

@@ -19,7 +19,7 @@ impl Settings {
         let units = self.by_unit(values, setting);
         let mut sorted: Vec<f64> = units.iter().map(|(_, value)| *value).collect();
         let mut summary = Summary::and_sort(&mut sorted, kind, LEVEL);
-        let common = if self.over == Over::Listed { StandardError::of_strata(&strata(&units, |value| *value)) } else { None };
+        let common = if self.over == Over::Listed { StandardError::of_strata(&by_world(&units, |value| *value)) } else { None };
         if let Some((summary, (mean, error))) = summary.as_mut().zip(common) {
             summary.put(mean, error, kind, LEVEL);
         }
@@ -37,21 +37,21 @@ impl Settings {
 
     /// The same with the number of each world or replicate.
     pub fn by_unit(&self, values: &impl Values, setting: usize) -> Vec<(u64, f64)> {
-        self.means_over(self.over, values, setting)
+        self.sampling_unit_means(self.over, values, setting)
     }
 
     /// The mean of a setting in each world, with the number of the world.
     pub fn by_world(&self, values: &impl Values, setting: usize) -> Vec<(u64, f64)> {
-        self.means_over(Over::Worlds, values, setting)
+        self.sampling_unit_means(Over::Worlds, values, setting)
     }
 
-    fn means_over(&self, over: Over, values: &impl Values, setting: usize) -> Vec<(u64, f64)> {
-        if let (Over::Runs, [only]) = (over, self.places[setting].as_slice()) {
+    fn sampling_unit_means(&self, over: Over, values: &impl Values, setting: usize) -> Vec<(u64, f64)> {
+        if let (Over::Runs, [only]) = (over, self.points[setting].as_slice()) {
             return values.of(only.point).collect();
         }
         let mut all = Vec::new();
-        for place in &self.places[setting] {
-            let unit = unit(over, *place);
+        for place in &self.points[setting] {
+            let unit = sampling_unit_of(over, *place);
             all.extend(values.of(place.point).map(|(replicate, value)| (unit(replicate), [value])));
         }
         means_by_unit(all).into_iter().map(|(unit, [mean])| (unit, mean)).collect()
@@ -59,7 +59,7 @@ impl Settings {
 
     /// Whether settings are compared run by run, and not as groups.
     pub fn are_paired(&self) -> bool {
-        self.over != Over::Draws && self.places.iter().skip(1).any(|other| !matched_points(&self.places[0], other).is_empty())
+        self.over != Over::Draws && self.points.iter().skip(1).any(|other| !matched_points(&self.points[0], other).is_empty())
     }
 
     /// The second setting less the first: over the runs that both have, or as groups. `None` without such runs.
@@ -71,8 +71,8 @@ impl Settings {
         }
         // Means over a single run are as whole as the run.
         let are_yes_no = |a: &[f64], b: &[f64]| yes_no && are_yes_no(a) && are_yes_no(b);
-        let common = matched_points(&self.places[a], &self.places[b]);
-        if self.over != Over::Draws && common.is_empty() && !self.share_other_levers([a, b]) {
+        let common = matched_points(&self.points[a], &self.points[b]);
+        if self.over != Over::Draws && common.is_empty() && !self.have_same_other_levers([a, b]) {
             return None;
         }
         if self.over == Over::Draws || common.is_empty() {
@@ -85,7 +85,7 @@ impl Settings {
         }
         let mut pairs = Vec::new();
         for (a, b) in common {
-            let (unit, mut others) = (unit(self.over, a), values.of(b.point).peekable());
+            let (unit, mut others) = (sampling_unit_of(self.over, a), values.of(b.point).peekable());
             for (replicate, value) in values.of(a.point) {
                 while others.next_if(|(other, _)| *other < replicate).is_some() {}
                 if let Some((_, other)) = others.next_if(|(other, _)| *other == replicate) {
@@ -96,7 +96,7 @@ impl Settings {
         let pairs = if self.over == Over::Listed || self.are_means() { means_by_unit(pairs) } else { pairs };
         let (a, b): (Vec<f64>, Vec<f64>) = pairs.iter().map(|(_, [a, b])| (a, b)).unzip();
         if self.over == Over::Listed {
-            let of = |part: fn(&[f64; 2]) -> f64| StandardError::of_strata(&strata(&pairs, part));
+            let of = |part: fn(&[f64; 2]) -> f64| StandardError::of_strata(&by_world(&pairs, part));
             let ((difference, error), (a_mean, _), (b_mean, _)) = (of(|[a, b]| b - a)?, of(|[a, _]| *a)?, of(|[_, b]| *b)?);
             return Some(Paired { a: a_mean, b: b_mean, difference, ..paired(&a, &b, LEVEL)? }.straying(error, LEVEL));
         }
@@ -104,33 +104,33 @@ impl Settings {
     }
 
     /// Whether two settings met the same values of all other levers.
-    fn share_other_levers(&self, settings: [usize; 2]) -> bool {
-        let [a, b] = settings.map(|setting| distinct_indices(&self.places[setting], |place| place.beside));
+    fn have_same_other_levers(&self, settings: [usize; 2]) -> bool {
+        let [a, b] = settings.map(|setting| distinct_indices(&self.points[setting], |place| place.other_levers));
         a == b
     }
 
     /// A point of a setting at which the other levers are so.
     pub fn drawn(&self, setting: usize, beside: u64) -> Option<usize> {
-        self.places[setting].iter().find(|place| place.beside as u64 == beside).map(|place| place.point)
+        self.points[setting].iter().find(|place| place.other_levers as u64 == beside).map(|place| place.point)
     }
 
     /// The points of a setting at which the other levers are as at this one.
     pub fn like(&self, setting: usize, point: usize) -> impl Iterator<Item = usize> {
-        let places = &self.places[setting];
-        let beside = places.iter().find(|place| place.point == point).map(|place| place.beside);
-        places.iter().filter(move |place| Some(place.beside) == beside).map(|place| place.point)
+        let places = &self.points[setting];
+        let beside = places.iter().find(|place| place.point == point).map(|place| place.other_levers);
+        places.iter().filter(move |place| Some(place.other_levers) == beside).map(|place| place.point)
     }
 
     /// World and number of each point of a setting.
     pub fn points(&self, setting: usize) -> impl Iterator<Item = (usize, usize)> {
-        self.places[setting].iter().map(|place| (place.world, place.point))
+        self.points[setting].iter().map(|place| (place.world_index, place.point))
     }
 
     /// How far the mean of a setting, or the difference of two, strays with the worlds that all draws of the other levers met; `None`
     /// where each draw is a world of its own, and where draws are not what counts.
     pub fn of_worlds(&self, values: &impl Values, settings: &[usize]) -> Option<StandardError> {
-        let is_shared = |places: &Vec<PointPosition>| distinct_indices(places, |place| place.world).len() < places.len();
-        if self.over != Over::Draws || self.n_worlds < 2 || !settings.iter().all(|&setting| is_shared(&self.places[setting])) {
+        let is_shared = |places: &Vec<PointPosition>| distinct_indices(places, |place| place.world_index).len() < places.len();
+        if self.over != Over::Draws || self.n_worlds < 2 || !settings.iter().all(|&setting| is_shared(&self.points[setting])) {
             return None;
         }
         let mut worlds: BTreeMap<u64, Vec<f64>> = BTreeMap::new();

@@ -1,6 +1,6 @@
 //! Plots the empirical cumulative distribution of each setting's runs.
 
-use super::{Page, better, heading, measure, short_unit};
+use super::{Page, axis_unit_suffix, better_direction_text, notation_and_suffix, panel_heading};
 use crate::export::plot::axis::{AxisRange, Frame, Scale};
 use crate::export::plot::canvas::{Anchor, Canvas, width_of};
 use crate::export::plot::labels::shortened;
@@ -23,11 +23,11 @@ const MAX_LEGEND_WIDTH: f64 = 190.0;
 pub fn page(survey: &Survey) -> Option<Page<'_>> {
     // Of yes and no the share says all.
     let spreads = |seen: &&Response| seen.measure.unit != Some(Unit::YesNo) && seen.runs.iter().any(|runs| runs.len() > 1);
-    let metrics: Vec<&Response> = survey.drawn().iter().filter(spreads).collect();
+    let metrics: Vec<&Response> = survey.plotted_metrics().iter().filter(spreads).collect();
     if survey.settings.len() > LINE_STYLES.len() || metrics.is_empty() {
         return None;
     }
-    let subject = title(survey, &metrics);
+    let subject = plot_title(survey, &metrics);
     let (all, means) = match survey.over {
         Over::Runs | Over::Listed => ("runs", ""),
         Over::Worlds => ("worlds", " A world counts with the mean of its runs."),
@@ -42,10 +42,10 @@ pub fn page(survey: &Survey) -> Option<Page<'_>> {
         format!("The line climbs from none of the {all} to all of them: where it crosses 50 % is the median.{means}")
     };
     let rows = vec![panel::row(PLOT_HEIGHT); metrics.len()];
-    Some(Page::titled(&subject, Vec::new(), (notes, rows), move |canvas, rows| {
+    Some(Page::with_title(&subject, Vec::new(), (notes, rows), move |canvas, rows| {
         for (seen, row) in metrics.iter().zip(rows) {
-            let note = format!("{}; up: share of {all} at or below", better(seen));
-            let room = panel::add_heading(canvas, *row, &heading(seen), &note);
+            let note = format!("{}; up: share of {all} at or below", better_direction_text(seen));
+            let room = panel::add_heading(canvas, *row, &panel_heading(seen), &note);
             draw_panel(canvas, room, survey, seen);
         }
     }))
@@ -56,7 +56,7 @@ fn draw_panel(canvas: &mut Canvas, room: Frame, survey: &Survey, seen: &Response
     let widest = names.iter().map(|name| width_of(name, WORD)).fold(0.0, f64::max);
     let beside = if names.len() > 1 { (SWATCH_WIDTH + widest).min(MAX_LEGEND_WIDTH) } else { 0.0 };
     let frame = Frame { left: room.left + panel::Y_MARGIN + 6.0, right: room.right - beside, ..room };
-    let factor = measure(seen.measure.unit).0.factor;
+    let factor = notation_and_suffix(seen.measure.unit).0.factor;
     let reach = AxisRange::covering(seen.runs.iter().flatten().map(|value| factor * value), 0.03);
     let shares = Scale::from_zero(100.0, 4);
     for (value, text) in shares.ticks() {
@@ -64,8 +64,8 @@ fn draw_panel(canvas: &mut Canvas, room: Frame, survey: &Survey, seen: &Response
         canvas.line(&[(frame.left, y), (frame.right, y)], THIN, GRID);
         canvas.text(&format!("{text} %"), (frame.left - 6.0, y - SMALL * 0.55), Anchor::Right, NOTE);
     }
-    reach.draw_x_grid(canvas, frame, reach.ticks(8), short_unit(seen.measure.unit));
-    canvas.text(&heading(seen), ((frame.left + frame.right) / 2.0, frame.bottom + 22.0), Anchor::Middle, NOTE);
+    reach.draw_x_grid(canvas, frame, reach.ticks(8), axis_unit_suffix(seen.measure.unit));
+    canvas.text(&panel_heading(seen), ((frame.left + frame.right) / 2.0, frame.bottom + 22.0), Anchor::Middle, NOTE);
     let mut ends = Vec::new();
     for ((runs, look), name) in seen.runs.iter().zip(LINE_STYLES).zip(&names) {
         let mut sorted: Vec<f64> = runs.iter().map(|value| factor * value).collect();
@@ -93,7 +93,7 @@ fn draw_legend(canvas: &mut Canvas, frame: Frame, wide: f64, ends: &[(f64, &str,
 }
 
 /// The title: the medians of the settings that lie furthest apart, of the first metric where any do.
-fn title(survey: &Survey, metrics: &[&Response]) -> String {
+fn plot_title(survey: &Survey, metrics: &[&Response]) -> String {
     let median = |seen: &Response, setting: usize| {
         let mut sorted = seen.runs[setting].clone();
         sorted.sort_by(f64::total_cmp);
@@ -105,7 +105,7 @@ fn title(survey: &Survey, metrics: &[&Response]) -> String {
     };
     let differ = |seen: &&&Response| ends(seen).is_some_and(|(low, high)| low.1 < high.1);
     let seen = metrics.iter().find(differ).unwrap_or(&metrics[0]);
-    let (measure, _) = measure(seen.measure.unit);
+    let (measure, _) = notation_and_suffix(seen.measure.unit);
     let shown = |value: f64| with_places(measure.factor * value, measure.places) + measure.suffix;
     let what = match survey.over {
         Over::Runs | Over::Listed => "run",

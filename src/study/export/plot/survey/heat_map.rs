@@ -3,7 +3,7 @@
 //!
 //! The numbers and frames carry the meaning; colour only guides the eye.
 
-use super::{Page, better, heading, measure, title};
+use super::{Page, better_direction_text, notation_and_suffix, panel_heading, title};
 use crate::export::plot::axis::Frame;
 use crate::export::plot::canvas::{Anchor, Canvas, width_of};
 use crate::export::plot::labels::shortened;
@@ -28,7 +28,7 @@ const MAX_OPACITY: f64 = 0.62;
 
 /// Its page; `None` without two levers, or where most pairs of values have no point.
 pub fn page(survey: &Survey) -> Option<Page<'_>> {
-    let metrics = survey.drawn();
+    let metrics = survey.plotted_metrics();
     if survey.levers.len() != 2 || metrics.is_empty() {
         return None;
     }
@@ -40,11 +40,11 @@ pub fn page(survey: &Survey) -> Option<Page<'_>> {
     let beside = if along.len() <= MAX_COLUMNS_SIDE_BY_SIDE { 2 } else { 1 };
     let tall = if down.len() < MIN_ROWS_FOR_SHORT_CELLS { TALL_CELL_HEIGHT } else { SHORT_CELL_HEIGHT };
     let height = panel::row(tall * down.len().max(2) as f64) + if beside == 2 { 14.0 } else { 0.0 };
-    let rest = (format!("{} {CAPTION}", survey.means()), vec![height; metrics.len().div_ceil(beside)]);
-    Some(Page::titled(&title::title(survey), Vec::new(), rest, move |canvas, rows| {
+    let rest = (format!("{} {CAPTION}", survey.means_caption()), vec![height; metrics.len().div_ceil(beside)]);
+    Some(Page::with_title(&title::title(survey), Vec::new(), rest, move |canvas, rows| {
         for (pair, row) in metrics.chunks(beside).zip(rows) {
             for (seen, half) in pair.iter().zip(panel::parts(*row, beside)) {
-                draw_map(canvas, half, survey, (seen, &down, &along));
+                draw_heat_map(canvas, half, survey, (seen, &down, &along));
             }
         }
     }))
@@ -56,13 +56,13 @@ const MAX_COLUMNS_SIDE_BY_SIDE: usize = 3;
 /// Columns from which on cells are too narrow for a number.
 const MAX_COLUMNS: usize = 14;
 
-fn draw_map(canvas: &mut Canvas, room: Frame, survey: &Survey, (seen, down, along): (&Response, &[&str], &[&str])) {
+fn draw_heat_map(canvas: &mut Canvas, room: Frame, survey: &Survey, (seen, down, along): (&Response, &[&str], &[&str])) {
     let told = match (seen.measure.better.more().is_some(), seen.n_best()) {
         (true, n) if n == survey.settings.len() => "; no cell can be told from the others",
         (true, 1) => "; one cell is the best",
         _ => "",
     };
-    let room = panel::add_heading(canvas, room, &heading(seen), &format!("{}{told}", better(seen)));
+    let room = panel::add_heading(canvas, room, &panel_heading(seen), &format!("{}{told}", better_direction_text(seen)));
     let sight = |place: usize| {
         let (row, column) = (place / along.len(), place % along.len());
         let at = survey.settings.iter().position(|cells| cells[0] == down[row] && cells[1] == along[column]);
@@ -84,7 +84,7 @@ fn draw_map(canvas: &mut Canvas, room: Frame, survey: &Survey, (seen, down, alon
     for (row, column, sight) in &sights {
         let (left, top) = (frame.left + *column as f64 * wide, frame.top + *row as f64 * tall);
         let place = Frame { left, top, right: left + wide - CELL_GAP, bottom: top + tall - CELL_GAP };
-        draw_cell(canvas, place, (sight, tells && good(sight)), measure(seen.measure.unit).0, shade);
+        draw_cell(canvas, place, (sight, tells && good(sight)), notation_and_suffix(seen.measure.unit).0, shade);
     }
     for (row, word) in shortened(down, 110.0, NOTE).iter().enumerate() {
         let middle = frame.top + (row as f64 + 0.5) * tall - SMALL * 0.6;

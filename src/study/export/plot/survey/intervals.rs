@@ -1,6 +1,6 @@
 //! Plots a row per setting: mean, interval, and bands containing most runs.
 
-use super::{Page, better, heading, measure, signs, title};
+use super::{Page, better_direction_text, legend, notation_and_suffix, panel_heading, title};
 use crate::export::plot::interval_rows::{self, Span, ValueAxis};
 use crate::export::plot::legend::LegendSymbol;
 use crate::export::plot::panel;
@@ -9,7 +9,7 @@ use crate::export::survey::{Response, SAMPLED, Survey};
 
 /// Its page; `None` with more settings than can be told one by one.
 pub fn page(survey: &Survey) -> Option<Page<'_>> {
-    let (n, metrics) = (survey.settings.len(), survey.drawn());
+    let (n, metrics) = (survey.settings.len(), survey.plotted_metrics());
     if n > SAMPLED || n == 0 || metrics.is_empty() {
         return None;
     }
@@ -21,20 +21,20 @@ pub fn page(survey: &Survey) -> Option<Page<'_>> {
     };
     let grey = " Grey dots are told from the best: over the same dice the 95 % interval of the difference keeps off 0.";
     let grey = if n > 1 { grey } else { "" };
-    let notes = format!("{}{order}{grey}", survey.means());
-    let signs = signs(survey, [LegendSymbol::Interval, LegendSymbol::Half, LegendSymbol::Most]);
-    Some(Page::titled(&title::title(survey), signs, (notes, heights), move |canvas, rows| {
+    let notes = format!("{}{order}{grey}", survey.means_caption());
+    let signs = legend(survey, [LegendSymbol::Interval, LegendSymbol::Half, LegendSymbol::Most]);
+    Some(Page::with_title(&title::title(survey), signs, (notes, heights), move |canvas, rows| {
         for (seen, row) in metrics.iter().zip(rows) {
-            let room = panel::add_heading(canvas, *row, &heading(seen), &seen.measure.definition);
-            let (measure, unit) = measure(seen.measure.unit);
-            let across = ValueAxis { measure, unit, what: better(seen), why: "no run has a value" };
-            interval_rows::draw(canvas, room, &ranked_spans(survey, seen), &across);
+            let room = panel::add_heading(canvas, *row, &panel_heading(seen), &seen.measure.definition);
+            let (measure, unit) = notation_and_suffix(seen.measure.unit);
+            let across = ValueAxis { measure, unit, what: better_direction_text(seen), why: "no run has a value" };
+            interval_rows::draw(canvas, room, &ranked_interval_rows(survey, seen), &across);
         }
     }))
 }
 
 /// The settings in the order of one lever, else the best first.
-fn ranked_spans(survey: &Survey, seen: &Response) -> Vec<Span> {
+fn ranked_interval_rows(survey: &Survey, seen: &Response) -> Vec<Span> {
     let n = survey.settings.len();
     let mut order: Vec<usize> = (0..n).collect();
     if let (true, Some(more)) = (survey.levers.len() > 1, seen.measure.better.more()) {

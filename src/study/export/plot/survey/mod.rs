@@ -64,19 +64,19 @@ pub fn levers(survey: &Survey) -> Result<Option<String>, Error> {
 
 impl Survey {
     /// The metrics that are drawn.
-    fn drawn(&self) -> &[Response] {
+    fn plotted_metrics(&self) -> &[Response] {
         &self.metrics[..self.drawn.min(MAX_METRICS)]
     }
 
     /// What a mean and its interval are over.
-    fn means(&self) -> String {
+    fn means_caption(&self) -> String {
         format!("Means over {}, with 95 % intervals of the mean.", self.over.word())
     }
 }
 
 impl<'s> Page<'s> {
     /// A page with its finding as title and rows of these heights, which `draw` fills.
-    fn titled(
+    fn with_title(
         finding: &str,
         signs: Vec<LegendEntry>,
         (notes, rows): (String, Vec<f64>),
@@ -87,8 +87,8 @@ impl<'s> Page<'s> {
 }
 
 /// The heading of a metric's panel, with the unit where its name does not say it.
-fn heading(seen: &Response) -> String {
-    let (_, unit) = measure(seen.measure.unit);
+fn panel_heading(seen: &Response) -> String {
+    let (_, unit) = notation_and_suffix(seen.measure.unit);
     match unit.trim() {
         unit @ ("%" | "days" | "hours") => capital(&format!("{}, {unit}", seen.measure.shown())),
         _ => capital(&seen.measure.shown()),
@@ -96,11 +96,11 @@ fn heading(seen: &Response) -> String {
 }
 
 /// Signs of what is over that which counts as one.
-fn signs(survey: &Survey, of: [LegendSymbol; 3]) -> Vec<LegendEntry> {
+fn legend(survey: &Survey, of: [LegendSymbol; 3]) -> Vec<LegendEntry> {
     of.map(|what| LegendEntry { over: survey.over, ..LegendEntry::new(what) }).to_vec()
 }
 
-fn better(seen: &Response) -> &'static str {
+fn better_direction_text(seen: &Response) -> &'static str {
     match seen.measure.better {
         Better::Up => "more is better",
         Better::Down => "less is better",
@@ -109,7 +109,7 @@ fn better(seen: &Response) -> &'static str {
 }
 
 /// How a value is written, and what stands at the numbers of an axis.
-fn measure(unit: Option<Unit>) -> (Notation, &'static str) {
+fn notation_and_suffix(unit: Option<Unit>) -> (Notation, &'static str) {
     match unit {
         Some(Unit::Share | Unit::YesNo) => (Notation::PERCENT, " %"),
         Some(Unit::Days) => (Notation::DAYS, " days"),
@@ -120,6 +120,6 @@ fn measure(unit: Option<Unit>) -> (Notation, &'static str) {
 }
 
 /// What stands behind the numbers of an axis: a unit only where it is short.
-fn short_unit(unit: Option<Unit>) -> &'static str {
+fn axis_unit_suffix(unit: Option<Unit>) -> &'static str {
     if matches!(unit, Some(Unit::Share | Unit::YesNo)) { " %" } else { "" }
 }

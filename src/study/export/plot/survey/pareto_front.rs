@@ -1,6 +1,6 @@
 //! Plots the Pareto front of two metrics, and the dominated settings.
 
-use super::{Page, measure, short_unit};
+use super::{Page, axis_unit_suffix, notation_and_suffix};
 use crate::export::plot::axis::{AxisRange, Frame};
 use crate::export::plot::canvas::{Anchor, Canvas, width_of};
 use crate::export::plot::style::{BLUE, GREY, GRID, Ink, NAME, NOTE, PALE, SMALL, THICK, THIN, WHITE, WORD};
@@ -25,16 +25,16 @@ pub fn page(survey: &Survey) -> Option<Page<'_>> {
         return None;
     }
     let [x, y] = front.metrics.map(|metric| survey.metrics[metric].measure.shown());
-    let count = |place: Standing| dots.iter().filter(|dot| dot.place == place).count();
+    let count = |place: Standing| dots.iter().filter(|dot| dot.pareto_status == place).count();
     let (best, unsure) = (count(Standing::Front), count(Standing::Unsure));
-    let first = dots.iter().find(|dot| dot.place == Standing::Front).map_or(0, |dot| dot.setting);
+    let first = dots.iter().find(|dot| dot.pareto_status == Standing::Front).map_or(0, |dot| dot.setting_index);
     let what = match best {
         1 => format!("{} beats all others in {x} and {y}", survey.words(first)),
         n => format!("{n} of {} settings are the best trade-offs of {x} and {y}", dots.len()),
     };
     let subject = if unsure > 0 { format!("{what}; of {unsure} more it is not sure") } else { what };
-    let notes = format!("{} {CAPTION}", survey.means());
-    Some(Page::titled(&subject, Vec::new(), (notes, vec![PLOT_HEIGHT + panel::AXIS + 20.0]), move |canvas, rows| {
+    let notes = format!("{} {CAPTION}", survey.means_caption());
+    Some(Page::with_title(&subject, Vec::new(), (notes, vec![PLOT_HEIGHT + panel::AXIS + 20.0]), move |canvas, rows| {
         let Frame { left, top, right, bottom } = rows[0];
         let frame = Frame { left: left + panel::Y_MARGIN + 8.0, top: top + 20.0, right, bottom: bottom - panel::AXIS };
         draw_scatter(canvas, frame, survey, (front, &dots));
@@ -42,40 +42,43 @@ pub fn page(survey: &Survey) -> Option<Page<'_>> {
 }
 
 struct Marker {
-    setting: usize,
-    place: Standing,
-    of: [Summary; 2],
+    setting_index: usize,
+    pareto_status: Standing,
+    summaries: [Summary; 2],
 }
 
 fn markers(survey: &Survey, front: &Front) -> Vec<Marker> {
-    let of = |setting: usize| {
-        let [x, y] = front.metrics.map(|metric| survey.metrics[metric].sights[setting].summary);
-        Some(Marker { setting, place: front.places[setting], of: [x?, y?] })
+    let of = |setting_index: usize| {
+        let [x, y] = front.metrics.map(|metric| survey.metrics[metric].sights[setting_index].summary);
+        Some(Marker { setting_index, pareto_status: front.places[setting_index], summaries: [x?, y?] })
     };
     (0..survey.settings.len()).filter_map(of).collect()
 }
 
 fn draw_scatter(canvas: &mut Canvas, frame: Frame, survey: &Survey, (front, dots): (&Front, &[Marker])) {
-    let factors = front.metrics.map(|metric| measure(survey.metrics[metric].measure.unit).0.factor);
-    let reach = |which: usize| axis_range(dots.iter().map(|dot| dot.of[which]).collect(), factors[which]);
+    let factors = front.metrics.map(|metric| notation_and_suffix(survey.metrics[metric].measure.unit).0.factor);
+    let reach = |which: usize| axis_range(dots.iter().map(|dot| dot.summaries[which]).collect(), factors[which]);
     let [along, up] = [reach(0), reach(1)];
     draw_axes(canvas, frame, survey, (front, [along, up]));
     let at = |x: f64, y: f64| (along.at(factors[0] * x, frame.left, frame.right), up.at(factors[1] * y, frame.bottom, frame.top));
     for place in [Standing::Dominated, Standing::Unsure, Standing::Front] {
-        for dot in dots.iter().filter(|dot| dot.place == place) {
+        for dot in dots.iter().filter(|dot| dot.pareto_status == place) {
             let ink = if place == Standing::Dominated { PALE } else { BLUE };
             draw_error_bars(canvas, frame, (dot, ink), &at);
-            let spot = at(dot.of[0].mean, dot.of[1].mean);
+            let spot = at(dot.summaries[0].mean, dot.summaries[1].mean);
             canvas.dot(spot, 4.2, ink);
             if place == Standing::Unsure {
                 canvas.dot(spot, 2.4, WHITE);
             }
         }
     }
-    let named = dots.iter().filter(|dot| dot.place != Standing::Dominated);
-    let named: Vec<(&Marker, (f64, f64))> = named.map(|dot| (dot, at(dot.of[0].mean, dot.of[1].mean))).collect();
-    let beaten = dots.iter().filter(|dot| dot.place == Standing::Dominated).map(|dot| at(dot.of[0].mean, dot.of[1].mean));
-    let taken = beaten.map(|at| Frame::around(at, 5.0)).chain([best_corner(frame, front.more)]).collect();
+    let named = dots.iter().filter(|dot| dot.pareto_status != Standing::Dominated);
+    let named: Vec<(&Marker, (f64, f64))> = named.map(|dot| (dot, at(dot.summaries[0].mean, dot.summaries[1].mean))).collect();
+    let beaten = dots
+        .iter()
+        .filter(|dot| dot.pareto_status == Standing::Dominated)
+        .map(|dot| at(dot.summaries[0].mean, dot.summaries[1].mean));
+    let taken = beaten.map(|at| Frame::around(at, 5.0)).chain([better_arrow_frame(frame, front.more)]).collect();
     draw_labels(canvas, (frame, taken), survey, &named);
     draw_better_arrow(canvas, frame, front.more);
 }
@@ -91,7 +94,7 @@ fn axis_range(of: Vec<Summary>, factor: f64) -> AxisRange {
 }
 
 fn draw_axes(canvas: &mut Canvas, frame: Frame, survey: &Survey, (front, [along, up]): (&Front, [AxisRange; 2])) {
-    let units = front.metrics.map(|metric| short_unit(survey.metrics[metric].measure.unit));
+    let units = front.metrics.map(|metric| axis_unit_suffix(survey.metrics[metric].measure.unit));
     for (value, text) in up.ticks(6) {
         let y = up.at(value, frame.bottom, frame.top);
         canvas.line(&[(frame.left, y), (frame.right, y)], THIN, GRID);
@@ -100,7 +103,7 @@ fn draw_axes(canvas: &mut Canvas, frame: Frame, survey: &Survey, (front, [along,
     along.draw_x_grid(canvas, frame, along.ticks(8), units[0]);
     let name = |which: usize| {
         let seen = &survey.metrics[front.metrics[which]];
-        let suffix = measure(seen.measure.unit).1.trim();
+        let suffix = notation_and_suffix(seen.measure.unit).1.trim();
         let unit = if suffix.is_empty() || suffix == "%" { String::new() } else { format!(", {suffix}") };
         format!("{}{unit} ({} is better)", seen.measure.shown(), if front.more[which] { "more" } else { "less" })
     };
@@ -110,7 +113,7 @@ fn draw_axes(canvas: &mut Canvas, frame: Frame, survey: &Survey, (front, [along,
 
 /// The intervals of both means; one that is wider than the frame tells nothing and is left out.
 fn draw_error_bars(canvas: &mut Canvas, frame: Frame, (dot, ink): (&Marker, Ink), at: &impl Fn(f64, f64) -> (f64, f64)) {
-    let [x, y] = dot.of;
+    let [x, y] = dot.summaries;
     let ((left, right), (low, high)) = (interval_rows::ends(&x), interval_rows::ends(&y));
     let faded = ink.faded(0.55);
     let (from, to) = (at(left, y.mean), at(right, y.mean));
@@ -134,7 +137,7 @@ fn draw_labels(canvas: &mut Canvas, (frame, mut taken): (Frame, Vec<Frame>), sur
         }
         let more = dots[idx + 1..].iter().filter(|(_, at)| near(*at, (*x, *y))).count();
         let more = if more > 0 { format!(" and {more} more") } else { String::new() };
-        let text = survey.label(dot.setting) + &more;
+        let text = survey.label(dot.setting_index) + &more;
         let wide = width_of(&text, WORD);
         let places = [
             (x + 8.0, y - SMALL * 0.6, Anchor::Left),
@@ -169,7 +172,7 @@ fn draw_labels(canvas: &mut Canvas, (frame, mut taken): (Frame, Vec<Frame>), sur
 }
 
 /// What the arrow and its word take.
-fn best_corner(frame: Frame, more: [bool; 2]) -> Frame {
+fn better_arrow_frame(frame: Frame, more: [bool; 2]) -> Frame {
     let (wide, tall) = (62.0, 44.0);
     let left = if more[0] { frame.right - wide } else { frame.left };
     let top = if more[1] { frame.top } else { frame.bottom - tall };

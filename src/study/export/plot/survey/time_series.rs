@@ -1,6 +1,6 @@
 //! Plots metrics over time, with a small ribbon per setting.
 
-use super::{Page, better, heading, measure, signs, title};
+use super::{Page, better_direction_text, legend, notation_and_suffix, panel_heading, title};
 use crate::export::plot::legend::LegendSymbol;
 use crate::export::plot::panel;
 use crate::export::plot::small_multiples::{self, Multiple};
@@ -10,19 +10,24 @@ use crate::folder::Date;
 /// Its page; `None` without a series, or with more settings than can be told apart.
 pub fn page(survey: &Survey) -> Option<Page<'_>> {
     let has_course = |seen: &&Response| seen.courses.iter().flatten().any(|date| date.mean.is_some());
-    let metrics: Vec<&Response> = survey.drawn().iter().filter(has_course).collect();
+    let metrics: Vec<&Response> = survey.plotted_metrics().iter().filter(has_course).collect();
     let n = survey.settings.len();
     if metrics.is_empty() || n > small_multiples::MAX_PANELS {
         return None;
     }
-    let signs = signs(survey, [LegendSymbol::Mean, LegendSymbol::Half, LegendSymbol::Most]);
+    let signs = legend(survey, [LegendSymbol::Mean, LegendSymbol::Half, LegendSymbol::Most]);
     let notes = "A panel per setting, of all that happened up to each day; where a metric looks back a month or a quarter, of that. Days \
                  on which fewer than one run in ten has a value are left out.";
     let rows = vec![panel::row(small_multiples::height(n)); metrics.len()];
-    Some(Page::titled(&title::title(survey), signs, (notes.to_owned(), rows), move |canvas, rows| {
+    Some(Page::with_title(&title::title(survey), signs, (notes.to_owned(), rows), move |canvas, rows| {
         for (seen, row) in metrics.iter().zip(rows) {
-            let room = panel::add_heading(canvas, *row, &heading(seen), &format!("{}; panels: {}", better(seen), survey.names()));
-            let factor = measure(seen.measure.unit).0.factor;
+            let room = panel::add_heading(
+                canvas,
+                *row,
+                &panel_heading(seen),
+                &format!("{}; panels: {}", better_direction_text(seen), survey.names()),
+            );
+            let factor = notation_and_suffix(seen.measure.unit).0.factor;
             let courses: Vec<Vec<Date>> =
                 seen.courses.iter().map(|dates| dates.iter().map(|date| date.times(factor)).collect()).collect();
             let named = courses.iter().enumerate().map(|(setting, dates)| Multiple { label: survey.label(setting), dates });

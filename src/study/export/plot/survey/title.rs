@@ -1,20 +1,20 @@
 //! The title of a sweep plot: one sentence, claiming only what the runs support.
 
-use super::measure;
+use super::notation_and_suffix;
 use crate::export::survey::{Response, Survey, in_common};
 use folkmoot_model::metrics::Better;
 
 /// What the settings do to the first metric that tells them apart, else to the first.
 pub fn title(survey: &Survey) -> String {
     let tells = |seen: &&Response| seen.best().is_some() && seen.n_best() < survey.settings.len();
-    let metrics = survey.drawn();
+    let metrics = survey.plotted_metrics();
     metrics.iter().find(tells).or(metrics.first()).map_or_else(String::new, |seen| best_setting_title(survey, seen))
 }
 
 /// What the settings do to a metric.
 fn best_setting_title(survey: &Survey, seen: &Response) -> String {
     let (name, n) = (seen.measure.shown(), survey.settings.len());
-    let Some(best) = seen.best().filter(|_| n > 1) else { return range_title(survey, seen) };
+    let Some(best) = seen.best().filter(|_| n > 1) else { return metric_range_title(survey, seen) };
     let end = if seen.measure.better == Better::Up { "highest" } else { "lowest" };
     let words = survey.words(best);
     match seen.n_best() {
@@ -32,10 +32,10 @@ fn best_setting_title(survey: &Survey, seen: &Response) -> String {
 }
 
 /// From where to where a metric goes.
-fn range_title(survey: &Survey, seen: &Response) -> String {
+fn metric_range_title(survey: &Survey, seen: &Response) -> String {
     let name = seen.measure.shown();
     let means = seen.sights.iter().filter_map(|sight| Some(sight.summary?.mean));
-    let (measure, _) = measure(seen.measure.unit);
+    let (measure, _) = notation_and_suffix(seen.measure.unit);
     let shown = |value: f64| super::super::number::with_places(measure.factor * value, measure.places) + measure.suffix;
     let (low, high) = (means.clone().fold(f64::INFINITY, f64::min), means.fold(f64::NEG_INFINITY, f64::max));
     match (low.is_finite(), survey.settings.len()) {

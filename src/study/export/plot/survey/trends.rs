@@ -1,6 +1,6 @@
 //! Ribbon plots along numeric levers: one at full width, or small multiples for a second lever or every axis.
 
-use super::{Page, better, heading, signs, title};
+use super::{Page, better_direction_text, legend, panel_heading, title};
 use crate::export::plot::axis::{AxisRange, Frame};
 use crate::export::plot::canvas::Canvas;
 use crate::export::plot::legend::LegendSymbol;
@@ -24,15 +24,15 @@ const MAX_PANELS: usize = 9;
 /// Every metric along the only lever; `None` unless it has three numbers or more.
 pub fn ribbon(survey: &Survey) -> Option<Page<'_>> {
     let [lever] = survey.levers.as_slice() else { return None };
-    let (Some(numbers), metrics) = (&lever.numbers, survey.drawn()) else { return None };
+    let (Some(numbers), metrics) = (&lever.numbers, survey.plotted_metrics()) else { return None };
     if distinct(numbers).len() < 3 || metrics.is_empty() || survey.settings.len() > SAMPLED {
         return None;
     }
-    let notes = format!("{} Filled dots cannot be told from the best, hollow ones can.", survey.means());
+    let notes = format!("{} Filled dots cannot be told from the best, hollow ones can.", survey.means_caption());
     let rows = vec![panel::row(RIBBON_HEIGHT); metrics.len()];
-    Some(Page::titled(&title::title(survey), signs(survey, LEGEND_ENTRIES), (notes, rows), move |canvas, rows| {
+    Some(Page::with_title(&title::title(survey), legend(survey, LEGEND_ENTRIES), (notes, rows), move |canvas, rows| {
         for (seen, row) in metrics.iter().zip(rows) {
-            let room = panel::add_heading(canvas, *row, &heading(seen), better(seen));
+            let room = panel::add_heading(canvas, *row, &panel_heading(seen), better_direction_text(seen));
             let course = response_curve(seen, (lever, numbers), |_| true);
             let look = CurveStyle { unit: seen.measure.unit, name: &axis_title(lever), small: false, numbered: true };
             let ends = [course.xs(0.03), course.ends()];
@@ -65,14 +65,14 @@ fn response_curve(seen: &Response, (lever, numbers): (&Lever, &[f64]), wanted: i
 
 /// A small panel.
 struct Facet {
-    label: String,
-    name: String,
-    course: Curve,
+    title: String,
+    x_axis_title: String,
+    curve: Curve,
 }
 
 /// Small panels: one for each value of a second lever, or for each axis of a sampled design; `None` where neither fits.
 pub fn small_panels(survey: &Survey) -> Option<Page<'_>> {
-    let metrics = survey.drawn();
+    let metrics = survey.plotted_metrics();
     let rows: Vec<Vec<Facet>> = metrics.iter().filter_map(|seen| facets(survey, seen)).collect();
     if rows.is_empty() || rows.len() != metrics.len() {
         return None;
@@ -85,18 +85,18 @@ pub fn small_panels(survey: &Survey) -> Option<Page<'_>> {
          interval, nine in ten points lie in the pale band."
             .to_owned()
     } else {
-        format!("{} Filled dots cannot be told from the best of all panels, hollow ones can.", survey.means())
+        format!("{} Filled dots cannot be told from the best of all panels, hollow ones can.", survey.means_caption())
     };
     let tall = |parts: &Vec<Facet>| {
         panel::HEAD + parts.len().div_ceil(n_columns(parts.len())) as f64 * (TITLE_HEIGHT + FACET_HEIGHT + ROW_GAP)
     };
     let heights = rows.iter().map(tall).collect();
     let axes = if sampled { String::new() } else { axes_note(survey, &rows[0]) };
-    let signs = if sampled { Vec::new() } else { signs(survey, LEGEND_ENTRIES) };
-    Some(Page::titled(&subject, signs, (notes, heights), move |canvas, frames| {
+    let signs = if sampled { Vec::new() } else { legend(survey, LEGEND_ENTRIES) };
+    Some(Page::with_title(&subject, signs, (notes, heights), move |canvas, frames| {
         for ((seen, parts), frame) in metrics.iter().zip(&rows).zip(frames) {
             let frame = Frame { bottom: frame.bottom + panel::AXIS, ..*frame };
-            let room = panel::add_heading(canvas, frame, &heading(seen), &format!("{}{axes}", better(seen)));
+            let room = panel::add_heading(canvas, frame, &panel_heading(seen), &format!("{}{axes}", better_direction_text(seen)));
             draw_facets(canvas, room, seen, parts);
         }
     }))
@@ -104,7 +104,7 @@ pub fn small_panels(survey: &Survey) -> Option<Page<'_>> {
 
 /// What panels stand for, and what they go along.
 fn axes_note(survey: &Survey, parts: &[Facet]) -> String {
-    let along = parts.first().map_or("", |part| part.name.as_str());
+    let along = parts.first().map_or("", |part| part.x_axis_title.as_str());
     let panels = survey.levers.iter().find(|lever| !along.starts_with(&lever.name)).map_or("", |lever| lever.name.as_str());
     format!("; panels: {panels}; along: {along}")
 }
@@ -118,10 +118,10 @@ fn facets(survey: &Survey, seen: &Response) -> Option<Vec<Facet>> {
             share => format!("{share:.0} %"),
         };
         let part = |trend: &&Trend| {
-            let name = format!("{}{}", trend.axis, unit_suffix(trend.suffix));
+            let x_axis_title = format!("{}{}", trend.axis, unit_suffix(trend.suffix));
             let dots = trend.bins.iter().map(|(at, summary)| (*at, *summary, true)).collect();
-            let course = Curve { dots, classes: trend.classes.clone(), labels: None };
-            Facet { label: format!("{name}: {}", share(trend)), name, course }
+            let curve = Curve { dots, classes: trend.classes.clone(), labels: None };
+            Facet { title: format!("{x_axis_title}: {}", share(trend)), x_axis_title, curve }
         };
         return Some(trends.iter().map(part).collect());
     }
@@ -141,9 +141,9 @@ fn facets(survey: &Survey, seen: &Response) -> Option<Vec<Facet>> {
         return None;
     }
     let part = |value: &&str| Facet {
-        label: (*value).to_owned(),
-        name: axis_title(x),
-        course: response_curve(seen, (x, numbers), |setting| survey.settings[setting][panels] == *value),
+        title: (*value).to_owned(),
+        x_axis_title: axis_title(x),
+        curve: response_curve(seen, (x, numbers), |setting| survey.settings[setting][panels] == *value),
     };
     Some(values.iter().map(part).collect())
 }
@@ -166,7 +166,7 @@ fn explained_variance(bins: &[(f64, Summary)]) -> f64 {
 /// The title of a sampled design.
 fn strongest_axis_title(seen: &Response, parts: &[Facet]) -> String {
     let name = seen.measure.shown();
-    match parts.first().map(|part| part.label.rsplit_once(": ")) {
+    match parts.first().map(|part| part.title.rsplit_once(": ")) {
         Some(Some((axis, share))) if share != "nothing" => {
             format!("\u{2018}{axis}\u{2019} explains {share} of the variance of \u{2018}{name}\u{2019}, more than any other")
         }
@@ -180,7 +180,7 @@ fn n_columns(n: usize) -> usize {
 }
 
 fn draw_facets(canvas: &mut Canvas, room: Frame, seen: &Response, parts: &[Facet]) {
-    let ends = parts.iter().map(|part| part.course.ends()).flat_map(|AxisRange { low, high }| [low, high]);
+    let ends = parts.iter().map(|part| part.curve.ends()).flat_map(|AxisRange { low, high }| [low, high]);
     let up = AxisRange::covering(ends, 0.0);
     let columns = n_columns(parts.len());
     let wide = (room.right - room.left - panel::Y_MARGIN + COLUMN_GAP) / columns as f64 - COLUMN_GAP;
@@ -188,8 +188,8 @@ fn draw_facets(canvas: &mut Canvas, room: Frame, seen: &Response, parts: &[Facet
         let left = room.left + panel::Y_MARGIN + (idx % columns) as f64 * (wide + COLUMN_GAP);
         let top = room.top + (idx / columns) as f64 * (TITLE_HEIGHT + FACET_HEIGHT + ROW_GAP) + TITLE_HEIGHT;
         let frame = Frame { left, top, right: left + wide, bottom: top + FACET_HEIGHT };
-        trend::label(canvas, (left, top - TITLE_HEIGHT + 2.0), &part.label, wide);
-        let look = CurveStyle { unit: seen.measure.unit, name: &part.name, small: true, numbered: idx % columns == 0 };
-        trend::draw(canvas, frame, &part.course, &look, [part.course.xs(0.04), up]);
+        trend::label(canvas, (left, top - TITLE_HEIGHT + 2.0), &part.title, wide);
+        let look = CurveStyle { unit: seen.measure.unit, name: &part.x_axis_title, small: true, numbered: idx % columns == 0 };
+        trend::draw(canvas, frame, &part.curve, &look, [part.curve.xs(0.04), up]);
     }
 }
