@@ -5,7 +5,6 @@
 #![doc = include_str!("../odd/concepts.md")]
 
 mod ballots_and_objections;
-mod disclosure;
 mod electing;
 mod joint_ballot;
 mod judging;
@@ -13,14 +12,15 @@ mod leaving;
 mod opinion;
 mod proposer;
 mod protesting;
+mod whistleblowing;
 
-pub use disclosure::speak_up;
 pub use electing::{elect, want_recall};
 pub use joint_ballot::choose;
 pub use leaving::decide as decide_to_leave;
 pub use opinion::Opinion;
 pub use proposer::{shade, wants_to_submit};
 pub use protesting::decide as decide_to_protest;
+pub use whistleblowing::speak_up;
 
 use crate::world::{Hearing, Intent, Slot, View};
 use folkmoot_base::rules::Asks;
@@ -35,7 +35,7 @@ pub fn decide(view: View, fresh: &[(PartyId, Slot)], hearings: &[Hearing], inten
         let crowd = view.crowd(view.group(first), matter.source);
         intents.extend(readers.iter().filter_map(|(party, _)| ballots_and_objections::act(view, *party, &matter, &crowd)));
         if matter.asks == Asks::Nothing {
-            let teller = readers.iter().find(|(party, _)| disclosure::tells(view, *party, &matter));
+            let teller = readers.iter().find(|(party, _)| whistleblowing::tells(view, *party, &matter));
             intents.extend(teller.map(|(party, _)| Intent::Tell(*party, slot)));
         }
     }

@@ -6,8 +6,8 @@
 //!                              flips here: only noes for longer objection_only
 //! ```
 
+mod from_scenario;
 mod requirements;
-mod resolve;
 mod text;
 
 use super::confirmation::{Confirmation, Falling};

@@ -6,7 +6,7 @@
 //! ```text
 //!   power  throughput  delay_and_errors  money  people                one file per plot
 //!   survey  effects  prim_boxes  sensitivity  tornado                 the same for sweeps, comparisons and analyses
-//!   scenario_page  general_page  panel  legend                        shared layout
+//!   scenario_page  multi_scenario_page  panel  legend                        shared layout
 //!   lines  ribbon  small_multiples  interval_rows  trend              kinds of panel
 //!   over_time  axis  labels  dashes  canvas  style  png               how they are drawn
 //! ```
@@ -18,13 +18,13 @@ mod delay_and_errors;
 mod delays;
 mod effects;
 mod error_rates;
-mod general_page;
 mod group_styles;
 mod interval_rows;
 mod labels;
 mod legend;
 mod lines;
 mod money;
+mod multi_scenario_page;
 mod number;
 mod over_time;
 mod panel;

@@ -9,7 +9,7 @@
 //! ```
 
 use super::canvas::{Anchor, Canvas, height_of, wrap_text};
-use super::general_page;
+use super::multi_scenario_page;
 use super::style::{BLUE, Font, GREEN, GREY, LineStyle, MARGIN, RED, STRONG, THIN, WHITE, WIDTH, WORD};
 use crate::error::Error;
 use crate::export::Picture;
@@ -49,7 +49,7 @@ pub fn draw(picture: &Picture, charts: &[Flowchart]) -> Result<String, Error> {
     let signs = "Solid arrows: the way of what passes. Dashed: of what is blocked, because somebody stops it, or lapses, because \
                  nothing comes of it.";
     let heights = all.iter().map(|tiles| tiles.last().map_or(0.0, |last| last.bottom + TEXT_PADDING));
-    general_page::draw(picture, signs, heights, |canvas, rooms| {
+    multi_scenario_page::draw(picture, signs, heights, |canvas, rooms| {
         for (tiles, room) in all.iter().zip(rooms) {
             draw_boxes(canvas, tiles, room.top);
             (0..2).for_each(|side| draw_side_arrows(canvas, tiles, room.top, side));

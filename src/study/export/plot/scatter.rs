@@ -3,7 +3,7 @@
 use super::axis::{Frame, Scale, along, draw_y_axis};
 use super::canvas::{Anchor, Canvas, height_of, width_of, wrap_text};
 use super::style::{BLACK, LINE_STYLES, LineStyle, MARGIN, NAME, THICK, THIN, VALUE, WHITE, WIDTH};
-use super::{general_page, panel};
+use super::{multi_scenario_page, panel};
 use crate::error::Error;
 use crate::export::{Picture, Plane};
 
@@ -21,7 +21,7 @@ pub fn draw(picture: &Picture, planes: &[Plane]) -> Result<String, Error> {
         .map(|(at, track)| (series_style(at), track, wrap_text(&track.name, WIDTH - 2.0 * MARGIN - LEGEND_INDENT, NAME)))
         .collect();
     let heights = [panel::row(220.0), key.iter().map(|(.., lines)| height_of(lines, NAME)).sum()];
-    general_page::draw(picture, "Thin lines are 95 % intervals.", heights.into_iter(), |canvas, rooms| {
+    multi_scenario_page::draw(picture, "Thin lines are 95 % intervals.", heights.into_iter(), |canvas, rooms| {
         planes.iter().zip(panel::parts(rooms[0], planes.len())).for_each(|(one, room)| draw_panel(canvas, one, room));
         let mut top = rooms[1].top;
         for (look, track, lines) in &key {

@@ -13,7 +13,7 @@ use super::axis::{Frame, Scale, along, draw_y_axis};
 use super::canvas::{Anchor, Canvas, width_of};
 use super::labels::shortened;
 use super::style::{BLUE, GREY, Ink, NAME, NOTE, PALE, RED, SMALL, TEXT, THICK, THIN, WHITE};
-use super::{general_page, panel};
+use super::{multi_scenario_page, panel};
 use crate::error::Error;
 use crate::export::{Beside, Influence, Picture, Ranking};
 
@@ -46,7 +46,7 @@ pub fn draw(picture: &Picture, outcomes: &[Block]) -> Result<String, Error> {
     };
     let spreads = outcomes.iter().any(|(_, beside)| matches!(beside, Some(Beside::Spread(..))));
     let signs = format!("{CAPTION}{}", if spreads { DIAGONAL_LINE_CAPTION } else { "" });
-    general_page::draw(picture, &signs, outcomes.iter().map(high), |canvas, rooms| {
+    multi_scenario_page::draw(picture, &signs, outcomes.iter().map(high), |canvas, rooms| {
         outcomes.iter().zip(rooms).for_each(|(outcome, room)| draw_outcome_panels(canvas, outcome, *room));
     })
 }

@@ -9,7 +9,7 @@ use super::axis::{Frame, Scale, along};
 use super::canvas::{Anchor, Canvas, width_of};
 use super::labels::shortened;
 use super::style::{BLACK, BLUE, Font, NAME, NOTE, ORANGE, SMALL, TEXT, THIN};
-use super::{general_page, panel};
+use super::{multi_scenario_page, panel};
 use crate::error::Error;
 use crate::export::{Bar, BarEnd, Picture, Ranking};
 
@@ -26,7 +26,7 @@ const CAPTION: &str = "Each number alone was halved (blue) and doubled (orange, 
 /// When it cannot be drawn.
 pub fn draw(picture: &Picture, outcomes: &[Ranking<Bar>]) -> Result<String, Error> {
     let heights = outcomes.iter().map(|outcome| panel::row(ROW_HEIGHT * outcome.rows.len().clamp(2, MAX_BARS) as f64));
-    general_page::draw(picture, CAPTION, heights, |canvas, rooms| {
+    multi_scenario_page::draw(picture, CAPTION, heights, |canvas, rooms| {
         outcomes.iter().zip(rooms).for_each(|(outcome, room)| draw_panel(canvas, outcome, *room));
     })
 }
