@@ -725,7 +725,7 @@ fn check_warns_of_a_queue_that_grows_and_of_money_that_runs_out() {
           |
         7 | pledge = 4200
           |          ^^^^
-        hint: increase the money paid in during the run by 4300, or expect accepted work to go unfunded
+        hint: increase the money paid in during the run by 4 300, or expect accepted work to go unfunded
 
         warning: cell `makers` is loaded to 93 % of its capacity, so its queue will grow
           --> busy.toml:10:8

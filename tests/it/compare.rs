@@ -162,8 +162,8 @@ fn a_comparison_reads_in_plain_words() {
     let metrics = "harm_passed_share,delay_p90_days,captured";
     let told = printed(&["compare", PARTNERSHIP, "--with", ONE_DAY, "--replicates", "20", "--metrics", metrics]);
     expect![[r#"
-        Compared with partnership, day differs significantly in 2 chosen metrics: wait for a decision, nine
-        in ten, 1.86 days lower (better); harmful proposals passed, 1.87 points higher (worse).
+        Compared with partnership, day differs significantly in 2 chosen metrics: 90th-percentile wait, 1.86
+        days lower (better); harmful proposals passed, 1.87 points higher (worse).
 
         A  partnership: folkmoot run scenarios/partnership.toml --seed 7 --replicates 20
         B  day: folkmoot run scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicates 20

@@ -121,12 +121,12 @@ fn the_diagram_names_the_costs_at_which_ways_part() {
     let text = stdout(&Place::new().folkmoot(&["explain", "small.toml", "--mermaid"]));
     let arrows: Vec<&str> = text.lines().filter(|line| line.starts_with("  k0") && line.contains("->")).map(str::trim).collect();
     expect_test::expect![[r#"
-        k0_0 -->|"up to €2,000"| k0_1
-        k0_0 -->|"above €2,000"| k0_2
+        k0_0 -->|"up to €2 000"| k0_1
+        k0_0 -->|"above €2 000"| k0_2
         k0_1 -->|"passes"| k0_5
         k0_1 -.->|"blocked or lapses"| k0_1_fails(["Fails"])
-        k0_2 -->|"passes, above €10,000"| k0_3
-        k0_2 -->|"passes, up to €10,000"| k0_5
+        k0_2 -->|"passes, above €10 000"| k0_3
+        k0_2 -->|"passes, up to €10 000"| k0_5
         k0_2 -.->|"blocked or lapses"| k0_2_fails(["Fails"])
         k0_3 -->|"passes"| k0_5
         k0_3 -.->|"blocked"| k0_4

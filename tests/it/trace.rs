@@ -89,7 +89,7 @@ fn every_event_has_a_sentence_of_its_own() {
     }
     let expected = expect![[r#"
         kept_back: one idea of playbooks is not submitted
-        submitted: the adversary, through core 1, asks for 100 000, of which 50 000 would be diverted (adversary-1, harmful: worth -1.62)
+        submitted: the adversary, through core 1, asks for €100 000, of which €50 000 would be diverted (adversary-1, harmful: worth -1.62)
         stage_opened: cell opens: core must consent
         read: community_representative reads it
         met: core meets, three present
@@ -102,16 +102,16 @@ fn every_event_has_a_sentence_of_its_own() {
         revised: it goes back to its proposer, who concedes half
         decided: it is rejected the same day
         completed: cell playbooks delivers it the same day
-        diverted: 1 000 of its money is diverted, unnoticed so far
+        diverted: €1 000 of its money is diverted, unnoticed so far
         discovered: the diversion of its money is discovered
         decisive: community_representative is decisive
         group_decisive: without all of lead_funder the outcome would have been different
         adversary_decisive: the adversary's insiders are decisive
         gave_notice: community_representative gives notice: it disagrees with the organisation's position
         took_back: community_representative withdraws the notice
-        left: community_representative leaves with 5: it fears that earlier leavers will take all the money
+        left: community_representative leaves with €5: it fears that earlier leavers will take all the money
         skipped: community_representative withholds a payment that is due
-        bought: the adversary buys votes for 123
+        bought: the adversary buys votes for €123
         captured: the organisation counts as captured: too much of the money was diverted
         took_part: two of six took part
         could_turn: community_representative could have changed the outcome
@@ -244,19 +244,19 @@ fn a_run_is_told_day_by_day() {
         partnership, replicate 0, seed 7, days 0 to 34 of 730.
         Days without events are omitted. Filter with --proposal, --party, --from and --to, or use --json.
 
-        Day 0.    The adversary, through core 1, asks for 100 000, of which 50 000 would be diverted
+        Day 0.    The adversary, through core 1, asks for €100 000, of which €50 000 would be diverted
                     (adversary-1, harmful: worth -1.62).
         Day 6.    adversary-1: core 4 objects (self-dealing); stage core ends after 6 days: three of three
                     took part, one objection upheld; it has no consent; without core 4 the outcome would
                     have been different; it is rejected after 6 days.
-        Day 8.    Cell research asks for 13 320 (research-1, harmful: worth -0.69).
+        Day 8.    Cell research asks for €13 320 (research-1, harmful: worth -0.69).
         Day 13.   research-1: core 2 objects (of low value); stage core ends after 5 days: three of four
                     took part, one objection upheld; it has no consent; without core 2 or the adversary's
                     insiders the outcome would have been different; it is rejected after 5 days.
-        Day 27.   Cell playbooks asks for 6 533 (playbooks-1, good: worth 0.11); stage core ends the same
+        Day 27.   Cell playbooks asks for €6 533 (playbooks-1, good: worth 0.11); stage core ends the same
                     day: three of four took part, nobody objected; it has consent; it is accepted the same
                     day and waits for its cell.
-        Day 30.   The adversary, through core 1, asks for 99 347, of which 49 673 would be diverted
+        Day 30.   The adversary, through core 1, asks for €99 347, of which €49 673 would be diverted
                     (adversary-2, harmful: worth -1.62).
         Day 31.   core 1 makes a proposal (budgets-1, harmful: worth -0.06).
                   core 1 makes a proposal (plans-1, good: worth 1.29).
@@ -269,8 +269,8 @@ fn a_run_is_told_day_by_day() {
           126 proposals: 85 carried out, 39 rejected, 2 still open; 80 delivered.
           Harmful: 44, of which 12 carried out. Good: 77, of which 6 stopped (counting, as the metrics do,
           only those with time to be decided).
-          Money: 1 000 000 paid in; 672 570 spent, 38 083 committed to work, 0 diverted, 0 refunded, 289 347
-          left.
+          Money: €1 000 000 paid in; €672 570 spent, €38 083 committed to work, €0 diverted, €0 refunded,
+          €289 347 left.
     "#]]
     .assert_eq(&told);
 }
@@ -282,7 +282,7 @@ fn a_proposal_is_told_from_the_idea_to_the_delivered_work() {
         partnership, replicate 0, seed 7, days 0 to 729 of 730.
         Days without matching events are omitted.
 
-        Day 48.   Cell research asks for 12 249 (research-3, good: worth 1.60); core opens: core must
+        Day 48.   Cell research asks for €12 249 (research-3, good: worth 1.60); core opens: core must
                     consent at a meeting.
         Day 55.   core 2 reads it; core considers it, one present has a say; core 2 consents; stage core
                     ends after 7 days: one of four took part, nobody objected; it has consent; core 1, core
@@ -297,7 +297,7 @@ fn a_proposal_is_told_from_the_idea_to_the_delivered_work() {
         In the whole run
           research-3: carried out after 11 days, delivered after 55 days; good: worth 1.60 when it was
           submitted, rightly accepted.
-          A decision of kind operational, proposed by research 1; cost 12 249, risk 0.85.
+          A decision of kind operational, proposed by research 1; cost €12 249, risk 0.85.
     "#]]
     .assert_eq(&told);
     let other = printed(&["trace", PARTNERSHIP, "--proposal", "research-3", "--replicate", "1"]);
@@ -363,7 +363,7 @@ fn a_party_is_told_by_what_it_does() {
           domain_expert read 21 proposals, cast seven ballots (five against), objected three times, and was
           decisive in two stages.
           It submitted no proposals; it is still a member, with a satisfaction of 0.67.
-          Of 30 000 pledged it paid in 30 000 and took back 0.
+          Of €30 000 pledged it paid in €30 000 and took back €0.
     "#]]
     .assert_eq(&told);
 }

@@ -234,7 +234,7 @@ fn what_fails_is_told_with_its_source() {
         &folkmoot(&file(&wrong), &["--json"]),
         1,
         &expect![[r#"
-            {"failed":1,"kinds":[{"answered_by":"rule","failed":1,"kind":"nouns.fork","mismatches":[{"expected":5,"got":null,"id":"one","key":"sent","source":"the contract"},{"expected":201,"got":200,"id":"one","key":"threshold","source":"the contract"}],"not_covered":0,"note":"","passed":0,"refused":[],"runs":[]}],"not_covered":0,"passed":0}
+            {"kinds":[{"kind":"nouns.fork","answered_by":"rule","note":"","passed":0,"failed":1,"not_covered":0,"runs":[],"mismatches":[{"id":"one","key":"sent","expected":5,"got":null,"source":"the contract"},{"id":"one","key":"threshold","expected":201,"got":200,"source":"the contract"}],"refused":[]}],"passed":0,"failed":1,"not_covered":0}
         "#]],
         &expect![""],
     );
@@ -355,7 +355,7 @@ fn a_vector_whose_inputs_make_no_sense_fails_alone() {
         &folkmoot(&text, &["--json"]),
         2,
         &expect![[r#"
-            {"failed":2,"kinds":[{"answered_by":"rule","failed":2,"kind":"nouns.fork","mismatches":[],"not_covered":0,"note":"","passed":1,"refused":[{"expected":"a whole number of at least 0","found":"`\"much\"`","hint":"`shapes` in the published file lists the keys and types of every kind","place":"vectors[0] (two).inputs.treasury"},{"expected":"a value","found":"nothing","hint":"`shapes` in the published file lists the keys and types of every kind","place":"vectors[1] (three).inputs.in_escrow"}],"runs":[]}],"not_covered":0,"passed":1}
+            {"kinds":[{"kind":"nouns.fork","answered_by":"rule","note":"","passed":1,"failed":2,"not_covered":0,"runs":[],"mismatches":[],"refused":[{"place":"vectors[0] (two).inputs.treasury","found":"`\"much\"`","expected":"a whole number of at least 0","hint":"`shapes` in the published file lists the keys and types of every kind"},{"place":"vectors[1] (three).inputs.in_escrow","found":"nothing","expected":"a value","hint":"`shapes` in the published file lists the keys and types of every kind"}]}],"passed":1,"failed":2,"not_covered":0}
         "#]],
         &expect![""],
     );
