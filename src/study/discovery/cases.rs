@@ -115,6 +115,20 @@ impl Cases {
     }
 }
 
+/// A random order of `n` things.
+pub fn order_of(n: usize, dice: &Dice, what: &str, number: u64) -> Vec<usize> {
+    let mut keys = vec![0.0; n];
+    dice.fill(Purpose::Resample, Key::of(what).nth(number), Key::NONE, &mut keys);
+    argsort(&keys)
+}
+
+/// The indices of `keys` in ascending order of their values; ties keep their order.
+pub(super) fn argsort(keys: &[f64]) -> Vec<usize> {
+    let mut order: Vec<usize> = (0..keys.len()).collect();
+    order.sort_by(|&a, &b| keys[a].total_cmp(&keys[b]).then(a.cmp(&b)));
+    order
+}
+
 #[cfg(test)]
 pub(super) mod tests {
     use super::*;
@@ -137,18 +151,4 @@ pub(super) mod tests {
             crossing: Crossing::default(),
         }
     }
-}
-
-/// A random order of `n` things.
-pub fn order_of(n: usize, dice: &Dice, what: &str, number: u64) -> Vec<usize> {
-    let mut keys = vec![0.0; n];
-    dice.fill(Purpose::Resample, Key::of(what).nth(number), Key::NONE, &mut keys);
-    argsort(&keys)
-}
-
-/// The indices of `keys` in ascending order of their values; ties keep their order.
-pub(super) fn argsort(keys: &[f64]) -> Vec<usize> {
-    let mut order: Vec<usize> = (0..keys.len()).collect();
-    order.sort_by(|&a, &b| keys[a].total_cmp(&keys[b]).then(a.cmp(&b)));
-    order
 }

@@ -10,8 +10,7 @@ use std::collections::BTreeMap;
 /// The columns that are needed.
 const NUMERIC_COLUMNS: [&str; 8] = ["day", "mean", "q05", "q25", "q50", "q75", "q95", "n"];
 
-/// Runs that have a value at a date for one that has none, at most: the first harm is known early in some runs, and they are not like
-/// the others.
+/// A date is left out if more runs than this lack a value for each run that has one: the few runs with an early value are not typical.
 const MAX_MISSING_RATIO: f64 = 9.0;
 
 impl Tables {
