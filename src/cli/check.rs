@@ -4,7 +4,7 @@ use super::number_format::{count, prefixed};
 use super::run_options::{self, STOP};
 use super::{Failure, Output, messages, scenario};
 use crate::experiment::dead::Baseline;
-use crate::report::check::{CheckReport, InertParametersReport, Parameter};
+use crate::report::check::{CheckReport, InertParametersReport, TestedParameter};
 use crate::rules::Flaw;
 use crate::scenario::{Problems, Scenario, in_bytes, json_schema};
 use folkmoot_base::format;
@@ -124,8 +124,8 @@ fn render_summary(scenario: &Scenario, report: &CheckReport) -> String {
 
 fn render_inert_parameters(report: &InertParametersReport) -> String {
     let InertParametersReport { name, replicates, moved, dead, refused, failed } = report;
-    let section = |heading: &str, label: &str, parameters: &[Parameter]| {
-        let line = |Parameter { path, value, tried, failure }: &Parameter| {
+    let section = |heading: &str, label: &str, parameters: &[TestedParameter]| {
+        let line = |TestedParameter { path, value, tried, failure }: &TestedParameter| {
             format!("  {path} = {value}   {label}: {}\n", failure.clone().unwrap_or_else(|| tried.join(", ")))
         };
         prefixed(&format!("\n{heading}:\n"), &parameters.iter().map(line).collect::<String>())

@@ -79,16 +79,16 @@ pub struct InertParametersReport {
     /// Number of parameters that affect a metric.
     pub moved: usize,
     /// Parameters that affect no metric.
-    pub dead: Vec<Parameter>,
+    pub dead: Vec<TestedParameter>,
     /// Parameters for which the scenario rejects every other value.
-    pub refused: Vec<Parameter>,
+    pub refused: Vec<TestedParameter>,
     /// Parameters for which a run failed.
-    pub failed: Vec<Parameter>,
+    pub failed: Vec<TestedParameter>,
 }
 
 /// A parameter that was not shown to affect a metric.
 #[derive(Serialize)]
-pub struct Parameter {
+pub struct TestedParameter {
     /// Its dotted path.
     pub path: String,
     /// Its value in the scenario, as TOML.
@@ -109,7 +109,7 @@ impl InertParametersReport {
         let mut report = InertParametersReport { name: name.to_owned(), replicates: baseline.replicates(), ..Self::default() };
         for Variation { knob, tried, verdict } in vary_all(baseline, threads, stop)? {
             let tried = if tried.is_empty() { knob.others } else { tried };
-            let parameter = |failure| Parameter { path: knob.path, value: knob.found, tried, failure };
+            let parameter = |failure| TestedParameter { path: knob.path, value: knob.found, tried, failure };
             match verdict {
                 Liveness::Moved(_) => report.moved += 1,
                 Liveness::Still => report.dead.push(parameter(None)),

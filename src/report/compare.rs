@@ -1,7 +1,7 @@
 //! The report of `folkmoot compare`.
 
 use super::json::{self, merge};
-use super::{Variant, invalid, number_format::distinct};
+use super::{Alternative, invalid, number_format::distinct};
 use crate::error::Error;
 use crate::experiment::compare::{Change, Comparison, Contrast, Pair};
 use crate::metrics::{Column, Columns, waits_by_kind};
@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 /// The differences between rule sets that were run with common random numbers.
 pub struct CompareReport<'a> {
     /// The rule sets, which all have the same seed.
-    pub variants: &'a [Variant],
+    pub variants: &'a [Alternative],
     /// The number of runs of each.
     pub replicates: u64,
     /// What [`compare`](crate::experiment::compare::compare) returned for their scenarios, in the same order.
@@ -27,7 +27,7 @@ pub struct CompareReport<'a> {
 ///
 /// # Errors
 /// When a rule set lacks a named metric.
-pub fn compared_metrics(variants: &[Variant], named: &[String]) -> Result<Vec<String>, Error> {
+pub fn compared_metrics(variants: &[Alternative], named: &[String]) -> Result<Vec<String>, Error> {
     let columns: Vec<Columns> = variants.iter().map(|variant| Columns::of(&variant.scenario)).collect();
     if named.is_empty() {
         let waits = waits_by_kind(&Vec::from_iter(variants.iter().map(|variant| &variant.scenario)));

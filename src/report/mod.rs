@@ -57,7 +57,7 @@ pub use sensitivity::SensitivityReport;
 pub use summary::SummaryReport;
 pub use sweep::{DryRunReport, PointReport, SweepReport};
 pub use tornado::TornadoReport;
-pub use variant::Variant;
+pub use variant::Alternative;
 
 use crate::error::{Error, refusal};
 

@@ -12,7 +12,7 @@ use toml::{Table, Value};
 const DESCRIPTIVE_KEYS: [&str; 5] = ["title", "question", "currency", "names", "seed"];
 
 /// One rule set of a comparison.
-pub struct Variant {
+pub struct Alternative {
     /// The name in tables: the file's stem, or the version's name.
     pub label: String,
     /// The scenario, with its edits applied.
@@ -25,16 +25,16 @@ pub struct Variant {
     is_derived: bool,
 }
 
-impl Variant {
+impl Alternative {
     /// Loads a scenario file with `(path, value)` edits, and returns it with its warnings. `is_version` marks an edited version of
     /// another rule set, which is then named by its label instead of the file's title.
     ///
     /// # Errors
     /// When the edited scenario is invalid.
-    pub fn load(label: String, path: PathBuf, edits: &[Edit], is_version: bool) -> Result<(Variant, Vec<Problem>), Problems> {
+    pub fn load(label: String, path: PathBuf, edits: &[Edit], is_version: bool) -> Result<(Alternative, Vec<Problem>), Problems> {
         let (scenario, warnings) = Scenario::load_with(&path, edits)?;
         let edits = edits.iter().filter(|(path, _)| path != "seed").cloned().collect();
-        Ok((Variant { label, scenario, path, edits, is_derived: is_version }, warnings))
+        Ok((Alternative { label, scenario, path, edits, is_derived: is_version }, warnings))
     }
 
     /// Returns the command that traces a proposal.
@@ -62,7 +62,7 @@ impl Variant {
     }
 
     /// Lists the settings that differ from another rule set, or counts them if there are many.
-    pub(crate) fn describe_changes(&self, other: &Variant) -> String {
+    pub(crate) fn describe_changes(&self, other: &Alternative) -> String {
         const MAX_LISTED_CHANGES: usize = 3;
         let [own, other] = [self, other].map(|variant| settings_by_path(&variant.scenario));
         let gone = other.keys().filter(|path| !own.contains_key(*path)).map(|path| (path.as_str(), "none"));

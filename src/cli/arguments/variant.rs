@@ -7,7 +7,7 @@ use crate::folder::Manifest;
 use std::fmt;
 use std::path::{Path, PathBuf};
 
-pub use crate::report::Variant;
+pub use crate::report::Alternative;
 
 /// An edit of one version.
 #[derive(Clone, Debug)]
@@ -50,7 +50,7 @@ pub struct Files {
 ///
 /// # Errors
 /// Fewer than two, and what is wrong with a scenario.
-pub fn load_all(files: &Files, sets: &[Edit], mut seed: Option<u64>) -> Result<Vec<Variant>, Failure> {
+pub fn load_all(files: &Files, sets: &[Edit], mut seed: Option<u64>) -> Result<Vec<Alternative>, Failure> {
     let names = variant_sources(files, sets)?;
     for folder in files.scenarios.iter().filter(|path| path.is_dir()) {
         if let Some(manifest) = Manifest::read(folder).ok().flatten().filter(|manifest| !manifest.is_current_model()) {
@@ -60,9 +60,10 @@ pub fn load_all(files: &Files, sets: &[Edit], mut seed: Option<u64>) -> Result<V
             ));
         }
     }
-    let mut variants: Vec<Variant> = Vec::new();
+    let mut variants: Vec<Alternative> = Vec::new();
     for (at, (label, path, edits)) in names.into_iter().enumerate() {
-        let (variant, warnings) = Variant::load(label, path, &scenario::with_seed(&edits, seed), at >= files.scenarios.len())?;
+        let (variant, warnings) =
+            Alternative::load(label, path, &scenario::with_seed(&edits, seed), at >= files.scenarios.len())?;
         scenario::warn(&warnings);
         seed = Some(variant.scenario.seed);
         variants.push(variant);

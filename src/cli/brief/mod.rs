@@ -8,7 +8,7 @@ use super::number_format::aligned_table;
 use super::progress::with_variant_bar;
 use super::run_options::{self, STOP};
 use super::scenario::{self, Edit};
-use super::variant::{self, Files, Variant};
+use super::variant::{self, Alternative, Files};
 use super::{Failure, Output, messages, result_folders};
 use crate::error::Error;
 use crate::experiment::brief::{BriefRequest, brief};
@@ -93,7 +93,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     refuse_results(&args.out)?;
     let trials = args.trials.unwrap_or(if args.quick { 200 } else { 1000 });
     let options = PageOptions {
-        names: variants.iter().map(Variant::title).collect(),
+        names: variants.iter().map(Alternative::title).collect(),
         changes: variants.iter().map(|variant| variant.describe_changes(&variants[0])).collect(),
         for_researchers: args.readers.is_some(),
         command: reproducing_command(args, trials, variants[0].scenario.seed),
@@ -119,14 +119,14 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
 
 /// Calls `compute` with a request for the variants and with a progress bar.
 fn run_with_progress<T>(
-    variants: &[Variant],
+    variants: &[Alternative],
     trials: u64,
     screened: u64,
     threads: Option<NonZeroUsize>,
     compute: impl FnOnce(&BriefRequest, &mut dyn FnMut(usize)) -> Result<Option<T>, Error>,
 ) -> Result<T, Failure> {
     let scenarios: Vec<_> = variants.iter().map(|variant| variant.scenario.clone()).collect();
-    let numbers = variants.iter().map(Variant::numeric_parameters).collect::<Result<Vec<_>, _>>()?;
+    let numbers = variants.iter().map(Alternative::numeric_parameters).collect::<Result<Vec<_>, _>>()?;
     let (screened, threads) = (screened.min(trials), run_options::thread_count(threads));
     let request = BriefRequest { scenarios: &scenarios, numbers: &numbers, trials, screened, threads };
     run_options::install_handlers();
@@ -138,12 +138,12 @@ fn run_with_progress<T>(
 /// # Errors
 /// What is wrong with a scenario, the folder or the machine.
 pub fn assumptions(
-    variants: &[Variant],
+    variants: &[Alternative],
     trials: u64,
     threads: Option<NonZeroUsize>,
     out: Option<&Path>,
 ) -> Result<ExitCode, Failure> {
-    let names: Vec<String> = variants.iter().map(Variant::title).collect();
+    let names: Vec<String> = variants.iter().map(Alternative::title).collect();
     let report = run_with_progress(variants, trials, SCREENING_RUNS, threads, |request, progress| {
         Ok(brief(request, &STOP, progress)?.map(|results| AssumptionsReport::new(request, &names, &results)))
     })?;

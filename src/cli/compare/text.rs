@@ -5,7 +5,7 @@ use crate::cli::number_format::{aligned_table, count, in_currency, value, with_u
 use crate::cli::trace_text::wrapped;
 use crate::experiment::compare::{Change, Contrast, Pair};
 use crate::metrics::Unit;
-use crate::report::{CompareReport, Variant};
+use crate::report::{Alternative, CompareReport};
 use crate::story::words;
 use folkmoot_base::format;
 
@@ -116,7 +116,7 @@ fn render_changed_outcomes(report: &CompareReport, pair: &Pair) -> String {
     text
 }
 
-fn describe_change(change: &Change, variants: [&Variant; 2], letters: [char; 2]) -> String {
+fn describe_change(change: &Change, variants: [&Alternative; 2], letters: [char; 2]) -> String {
     let ends = change.outcomes.map(|outcome| outcome.map_or("still open at the end", words::outcome));
     let [a, b] = letters;
     let mut text = format!("\n  {} {} in {a}, {} in {b}", change.n, ends[0], ends[1]);

@@ -6,7 +6,7 @@
 //! ```text
 //!   power  throughput  delay_and_errors  money  people                one file per plot
 //!   survey  effects  prim_boxes  sensitivity  tornado                 the same for sweeps, comparisons and analyses
-//!   scenario_page  multi_scenario_page  panel  legend                        shared layout
+//!   scenario_page  multi_scenario_page  panel  legend                 shared layout
 //!   lines  ribbon  small_multiples  interval_rows  trend              kinds of panel
 //!   over_time  axis  labels  dashes  canvas  style  png               how they are drawn
 //! ```
