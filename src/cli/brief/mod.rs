@@ -76,7 +76,7 @@ pub struct Args {
 /// Who reads the page, beside those who decide.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
 enum Audience {
-    /// Audience who want to check the results.
+    /// Readers who want to check the results.
     Researchers,
 }
 

@@ -32,12 +32,12 @@ fn score_fraction(count: &Count) -> (u128, u128) {
 }
 
 fn best_first(budget: Money, table: &mut Table, enough: impl Fn(&Count) -> bool, better: impl Fn(&Count, &Count) -> Ordering) {
-    let Table { requests, passes, sorted_indices, .. } = table;
-    sorted_indices.clear();
-    sorted_indices.extend((0_u32..).zip(requests.iter()).filter(|(_, request)| enough(&request.count)).map(|(at, _)| at));
-    sorted_indices.sort_unstable_by(|a, b| better(&requests[*a as usize].count, &requests[*b as usize].count).then(a.cmp(b)));
+    let Table { requests, passes, ranking, .. } = table;
+    ranking.clear();
+    ranking.extend((0_u32..).zip(requests.iter()).filter(|(_, request)| enough(&request.count)).map(|(at, _)| at));
+    ranking.sort_unstable_by(|a, b| better(&requests[*a as usize].count, &requests[*b as usize].count).then(a.cmp(b)));
     let mut left = budget;
-    for at in sorted_indices.iter().map(|at| *at as usize) {
+    for at in ranking.iter().map(|at| *at as usize) {
         if requests[at].cost <= left {
             left -= requests[at].cost;
             passes[at] = true;

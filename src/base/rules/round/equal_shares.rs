@@ -66,7 +66,7 @@ fn proposal_price(table: &mut Table, at: usize) -> Option<Price> {
     let n = table.requests.len();
     let total_cost = table.requests[at].cost.0;
     let (mut remaining_cost, mut all) = (total_cost, sort_supporters(table, at)?);
-    for voter in table.sorted_indices.iter().map(|voter| *voter as usize) {
+    for voter in table.ranking.iter().map(|voter| *voter as usize) {
         let (purse, weight) = (table.voter_budgets[voter], table.approvals[voter * n + at]);
         if u128::from(purse) * u128::from(all) >= u128::from(remaining_cost) * u128::from(weight) {
             return Some(Price { remaining_cost, paying_weight: all, total_cost });
@@ -82,7 +82,7 @@ fn charge_supporters(table: &mut Table, at: usize) {
     let n = table.requests.len();
     let Some(mut all) = sort_supporters(table, at) else { return };
     let mut rest = table.requests[at].cost.0;
-    for voter in table.sorted_indices.iter().map(|voter| *voter as usize) {
+    for voter in table.ranking.iter().map(|voter| *voter as usize) {
         let weight = table.approvals[voter * n + at];
         let part = u128::from(rest) * u128::from(weight) / u128::from(all);
         let part = u64::try_from(part).unwrap_or(u64::MAX).min(table.voter_budgets[voter]);
@@ -97,18 +97,18 @@ fn charge_supporters(table: &mut Table, at: usize) {
 /// together. `None` if they cannot pay for it, or there are none.
 fn sort_supporters(table: &mut Table, at: usize) -> Option<u64> {
     let n = table.requests.len();
-    let Table { requests, approvals, sorted_indices, voter_budgets, .. } = table;
+    let Table { requests, approvals, ranking, voter_budgets, .. } = table;
     let weight = |voter: u32| approvals[voter as usize * n + at];
     let purse = |voter: u32| u128::from(voter_budgets[voter as usize]);
-    sorted_indices.clear();
-    sorted_indices.extend((0_u32..).zip(voter_budgets.iter()).map(|(voter, _)| voter).filter(|voter| weight(*voter) > 0));
-    let have: u128 = sorted_indices.iter().map(|voter| purse(*voter)).sum();
-    if sorted_indices.is_empty() || have < u128::from(requests[at].cost.0) {
+    ranking.clear();
+    ranking.extend((0_u32..).zip(voter_budgets.iter()).map(|(voter, _)| voter).filter(|voter| weight(*voter) > 0));
+    let have: u128 = ranking.iter().map(|voter| purse(*voter)).sum();
+    if ranking.is_empty() || have < u128::from(requests[at].cost.0) {
         return None;
     }
     let less = |a: u32, b: u32| (purse(a) * u128::from(weight(b))).cmp(&(purse(b) * u128::from(weight(a))));
-    sorted_indices.sort_unstable_by(|a, b| less(*a, *b).then(a.cmp(b)));
-    Some(sorted_indices.iter().map(|voter| weight(*voter)).sum())
+    ranking.sort_unstable_by(|a, b| less(*a, *b).then(a.cmp(b)));
+    Some(ranking.iter().map(|voter| weight(*voter)).sum())
 }
 
 #[cfg(test)]

@@ -165,7 +165,7 @@ pub struct Table {
     pub approvals: Vec<u64>,
     /// By proposal: whether it passes.
     pub passes: Vec<bool>,
-    sorted_indices: Vec<u32>,
+    ranking: Vec<u32>,
     voter_budgets: Vec<u64>,
     donations: Vec<u64>,
     quadratic_matching: Matching,

@@ -56,7 +56,7 @@ pub enum Measure {
     Pawn,
     /// Partial rank correlation of input and outcome, the other inputs held, -1 to 1.
     Prcc,
-    /// The same of an input that moves [`collinearity`] with others, which are not held: it is theirs as well.
+    /// The same for an input that is collinear with others, which are not held constant: the correlation is theirs as well.
     PrccTogether,
     /// What the ranking measure goes beyond for no input without influence, in 19 of 20 studies.
     Floor,

@@ -32,7 +32,7 @@ pub(in crate::world) struct JudgementContext<'w> {
 
 impl JudgementContext<'_> {
     /// Draws for a group what its members need, if that has not been done for this proposal, and for some groups the numbers that errors
-    /// follow from: see [`keeps_luck`]. Whoever has read it already needs nothing.
+    /// follow from: see [`caches_error_draws`]. Whoever has read it already needs nothing.
     fn draw_for_group(&self, state: &mut ProposalState, group: usize, bench: &mut ReaderBatchBuffers) {
         let ProposalState { readers, proposal, .. } = state;
         if std::mem::replace(&mut readers.drawn[group], true) {
