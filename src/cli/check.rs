@@ -110,7 +110,7 @@ fn render_summary(scenario: &Scenario, report: &CheckReport) -> String {
     if let Some(months) = report.runway_months {
         let horizon = scenario.outlook().horizon_months;
         text += if loads.is_empty() { "if every proposal were approved," } else { "and" };
-        text += &format!(" the money would last {months:.1} months (a run lasts {horizon:.1})\n");
+        text += &format!(" the money would last {months:.1} months (a run lasts {horizon:.1} months)\n");
         if months >= horizon && report.warnings.iter().any(|warning| warning.flaw == Some(Flaw::ShortRunway)) {
             text += "but not all of that money is available when work needs it: see the warning\n";
         }

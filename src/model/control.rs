@@ -299,7 +299,7 @@ impl ProposalCase<'_> {
             (stage.mechanism.draws(0).is_some(), "nobody appeals to a larger jury"),
             (self.scenario.panel(stage, 0).is_some(), "indices are means over all panels that may be drawn"),
             (self.election_rule(id).is_some(), "seats as first elected"),
-            (self.is_bypassed_by_lapse(id), "nobody withholds a vote to let a stage lapse"),
+            (self.is_bypassed_by_lapse(id), "everybody votes"),
             (revises, "a revision changes nobody's mind"),
             (self.scenario.organisation.protest.is_some(), "no protest delays the proposal"),
         ];

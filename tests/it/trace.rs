@@ -316,11 +316,11 @@ fn ending(name: &str, words: &str) -> String {
 #[test]
 fn what_is_decided_by_weight_is_told_by_weight() {
     let told = [
-        ("federation", "it is carried"),
-        ("four_weights", "it is carried"),
+        ("federation", "it passes"),
+        ("four_weights", "it passes"),
         ("capped_veto", "it is blocked"),
-        ("delegation", "it is carried"),
-        ("vote_replacement", "it is carried"),
+        ("delegation", "it passes"),
+        ("vote_replacement", "it passes"),
         ("weighted_choice", "it is chosen"),
         ("ranked_choice", "it is chosen"),
         ("cast_majority", "needed"),

@@ -350,7 +350,10 @@ impl Rule for Choice {
             .and(format!("{most}, and the others lapse"))
             .and("a tie for a winning place goes to the older proposal, and none passes without a vote")
             .and_if(self.or_none, "\"None of these\" is on the ballot, and nothing passes that comes behind it")
-            .and_any(self.quorum.map(|share| format!("all lapse unless {} of all votes are cast", at_least(share, exact_part))))
+            .and_any(
+                self.quorum
+                    .map(|share| format!("all lapse unless {} of the votes in the body are cast", at_least(share, exact_part))),
+            )
     }
 
     fn tempo(&self, _at_meeting: bool) -> Tempo {

@@ -46,7 +46,7 @@ impl Rule for Executive {
     }
 
     fn announced(&self, opening: &Opening) -> String {
-        format!("one of {} decides{}", opening.body, opening.place)
+        format!("one member of {} decides{}", opening.body, opening.place)
     }
 
     fn article(&self, article: &Article) -> String {
@@ -57,7 +57,8 @@ impl Rule for Executive {
     fn provisions(&self, article: &Article) -> Prose {
         let Article { what, who, meeting, .. } = article;
         let first = if article.seats == 1 { "" } else { "whoever holds the first seat among " };
-        Prose::of(format!("{what} goes to {first}{who}, to be approved or refused{meeting}")).and("an abstention lets it lapse")
+        Prose::of(format!("{what} goes to {first}{who}, to be approved or refused{meeting}"))
+            .and("it lapses if that member abstains")
     }
 
     fn tempo(&self, at_meeting: bool) -> Tempo {

@@ -200,7 +200,7 @@ impl Exit {
             Charging::LeadFirst => "to the largest contributor first",
         };
         let takes = match self.takes {
-            Takes::Nothing => return Prose::of("those who leave take no money along"),
+            Takes::Nothing => return Prose::of("members who leave get no refund"),
             Takes::OwnUncommitted => Prose::of("those who leave take along what is left of their own contribution")
                 .and(format!("what is spent or committed is charged {charged}")),
             Takes::ProRata => Prose::of("those who leave take along their share of the uncommitted money"),

@@ -153,7 +153,10 @@ impl Majority {
             false if among.is_some() => format!("all {votes}"),
             false => return Prose::of("it passes only if everybody who has a vote casts it in favour"),
         };
-        Prose::of(format!("it passes if {enough} are in favour"))
-            .and_if(!is_strict && among.is_some(), "with no such votes it lapses")
+        let lapse = match among {
+            Some(QuorumBase::Cast) => "it lapses if nobody votes or abstains",
+            _ => "it lapses if nobody votes for or against",
+        };
+        Prose::of(format!("it passes if {enough} are in favour")).and_if(!is_strict && among.is_some(), lapse)
     }
 }

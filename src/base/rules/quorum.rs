@@ -239,7 +239,7 @@ impl Quorum {
             QuorumBase::No => "are against it",
         };
         let least = |amount: String| Prose::of(format!("it lapses unless {amount} {are}"));
-        let of_all = |share| least(format!("{} of all votes", at_least(share, exact_part)));
+        let of_all = |share| least(format!("{} of the votes in the body", at_least(share, exact_part)));
         let rounded = |way: &str| format!("the number needed is rounded {way} to a whole vote");
         match *self {
             Quorum::None => Prose::of("there is no minimum turnout"),
@@ -257,7 +257,7 @@ impl Quorum {
                 .and(format!("that share rises evenly with the usual turnout, to {} where all usually vote", exact_part(max)))
                 .and("the usual turnout begins at half; after each vote it is four fifths of what it was plus a fifth of the turnout in that vote"),
             Quorum::GrowsWithOpposition { min, max, slope } => of_all(min)
-                .and(format!("for each vote against it needs {slope} more in favour, up to {} of all votes", exact_part(max)))
+                .and(format!("for each vote against it needs {slope} more in favour, up to {} of the votes in the body", exact_part(max)))
                 .and_if(rounding == Rounding::Floor, rounded("down")),
         }
     }

@@ -103,7 +103,8 @@ fn render_changed_outcomes(report: &CompareReport, pair: &Pair) -> String {
     let [a, b] = pair.of.map(letter);
     let ([one, other], both, changed) = (changes.submitted, changes.matched, changes.changed);
     let mut text = format!(
-        "\n{one} proposals were submitted in {a}, {other} in {b}, {both} of them in both. The outcome of {changed} changed.\n"
+        "\n{one} proposals were submitted in {a}, {other} in {b}, {both} of them in both.\n\
+         The outcome changed for {changed} of these proposals, over all runs.\n"
     );
     let kinds = changes.kinds();
     for change in kinds.iter().take(MAX_LISTED_CHANGES) {

@@ -2,7 +2,7 @@
 
 use crate::cli::number_format::{count, difference_suffix, display_factor, in_currency};
 use crate::experiment::compare::{Contrast, LEVEL, Pair};
-use crate::metrics;
+use crate::metrics::{self, Unit};
 use crate::report::CompareReport;
 use folkmoot_base::format;
 
@@ -67,13 +67,14 @@ fn is_verdict_metric(report: &CompareReport, contrast: &Contrast) -> bool {
     report.has_chosen_metrics || metric.is_plain() && metric.is_headline
 }
 
-/// Formats one difference: `median wait for a decision, 41.9 days higher (worse)`.
+/// Formats one difference: `median wait for a decision, 41.9 days longer (worse)`.
 fn describe_difference(report: &CompareReport, contrast: &Contrast) -> String {
     let metric = report.metric(contrast);
     let is_higher = contrast.paired.is_some_and(|paired| paired.difference > 0.0);
     let difference = format_difference(report, contrast);
     let size = difference.split(" (").next().unwrap_or_default().trim_start_matches(['+', '-']);
-    let direction = if is_higher { "higher" } else { "lower" };
+    let (up, down) = if matches!(metric.unit, Unit::Days) { ("longer", "shorter") } else { ("higher", "lower") };
+    let direction = if is_higher { up } else { down };
     let judgement = metric.better.more().map_or("", |more| if more == is_higher { " (better)" } else { " (worse)" });
     format!("{}, {size}{} {direction}{judgement}", metrics::name(&metric.id), difference_suffix(metric.unit))
 }

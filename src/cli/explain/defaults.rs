@@ -9,6 +9,15 @@ fn applicable_defaults(all: &[Stipulation]) -> impl Iterator<Item = &Stipulation
     all.iter().filter(|one| one.applies && one.warrant != Warrant::Author)
 }
 
+/// Adds the unit to each bare number in a list of rates: `1 (treasurer)` becomes `1 per day (treasurer)`.
+fn with_daily_unit(values: &str) -> String {
+    let with_unit = |entry: &str| {
+        let (value, owners) = entry.split_at(entry.find(" (").unwrap_or(entry.len()));
+        if value.parse::<f64>().is_ok() { format!("{value} per day{owners}") } else { entry.to_owned() }
+    };
+    values.split("; ").map(with_unit).collect::<Vec<String>>().join("; ")
+}
+
 /// Lists the defaults that a member could verify or that have evidence, and counts the rest.
 pub fn render_summary(all: &[Stipulation]) -> String {
     let keys = Stipulation::by_key(applicable_defaults(all).filter(|one| one.warrant != Warrant::Convention));
@@ -23,6 +32,7 @@ pub fn render_summary(all: &[Stipulation]) -> String {
         let gist = end.map_or(*meaning, |end| &meaning[..=end]);
         let taken = if *warrant == Warrant::Assumption { "Assumed" } else { "Default" };
         let values = Stipulation::values(group, all).replace(['`', '"'], "").replace('_', " ").replace('%', " %");
+        let values = if group[0].path.ends_with(".attention") { with_daily_unit(&values) } else { values };
         let option = group[0].term.options.iter().find(|option| option.name.replace('_', " ") == values);
         let values = option.map_or(values, |option| option.meaning.trim_end_matches('.').to_owned());
         hanging("  - ", &format!("{gist} {taken}: {values}.{} [{}]", prefixed(" Evidence: ", evidence), Stipulation::key(group)))

@@ -124,7 +124,10 @@ fn power_table(scenario: &Scenario, power: &GamePower, notes: &[&str]) -> String
         Method::Sampled { draws } => format!("{draws} coalitions and orders drawn, ± covers the 95 % interval"),
     };
     let notes: String = notes.iter().map(|note| format!("; {note}")).collect();
-    let footer = format!("power to act {}; {method}{notes}", format_estimate(Some(power.act)));
+    let footer = format!(
+        "power to act {} (the share of coalitions that can pass a proposal); {method}{notes}",
+        format_estimate(Some(power.act))
+    );
     format!("\n{}{}", aligned_table(rows), wrapped(&footer, ""))
 }
 

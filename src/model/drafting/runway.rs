@@ -29,7 +29,7 @@ pub fn runway(scenario: &Scenario, trial: &Observations) -> Option<Defect> {
         let missing = missing.saturating_add(1).checked_next_multiple_of(10_u64.pow(missing.max(10).ilog10() - 1))?;
         let missing = format::with_currency(&scenario.currency, &format::count(missing));
         let message =
-            format!("if every proposal were approved, the money would last {months:.1} months (a run lasts {horizon:.1})");
+            format!("if every proposal were approved, the money would last {months:.1} months (a run lasts {horizon:.1} months)");
         let hint = format!("increase the money paid in during the run by {missing}, or expect accepted work to go unfunded");
         return Some(Defect::new(Flaw::ShortRunway, format!("{table}.pledge"), message, hint));
     }

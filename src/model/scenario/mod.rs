@@ -194,13 +194,13 @@ pub struct Member {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum BodyKind {
-    /// Those who fund and steward the purpose.
+    /// Use for those who fund or own the organisation, such as partners or a general meeting.
     StakeholderGroup,
-    /// The cell that coordinates the others.
+    /// Use for the team that coordinates the cells; its members may defer to funders (`leverage.deference`).
     TopLevelCell,
-    /// A council.
+    /// Use for a board, a committee or an officer who decides on behalf of others.
     Council,
-    /// The community.
+    /// Use for an open group of accounts, such as token holders: a proposer loses no trust when accusers stop its proposal.
     Community,
     /// A cell.
     #[serde(skip)]

@@ -70,11 +70,6 @@ impl WeightWords {
             }
         }
     }
-
-    /// Whether any have been told.
-    pub fn are_said(&self) -> bool {
-        self.unit_stated
-    }
 }
 
 /// Whether heads say what a side weighs.

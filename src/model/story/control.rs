@@ -30,7 +30,10 @@ pub fn sentences(scenario: &Scenario, procedure: &Procedure) -> String {
     let luck = if has_panel { " Fewer may be enough if they are the ones drawn." } else { "" };
     let lapsing: Vec<String> = procedure.bypassed.iter().map(|stage| scenario.called(&route[stage.idx()].name)).collect();
     let silence = match procedure.control.is_ok() && !lapsing.is_empty() {
-        true => format!(" But what lapses in the {} stage goes on, so that silence may get round this.", joined(&lapsing, "or")),
+        true => format!(
+            " If the proposal lapses in the {} stage it goes on, and fewer members may then be enough.",
+            joined(&lapsing, "or")
+        ),
         false => String::new(),
     };
     asks.unwrap_or_default() + &told(scenario, &procedure.control) + &silence + luck + market
@@ -40,18 +43,18 @@ pub fn sentences(scenario: &Scenario, procedure: &Procedure) -> String {
 pub fn told(scenario: &Scenario, control: &Result<Control, &'static str>) -> String {
     match control {
         Ok(control) if control.game.are_alike(control.game.parties()) && control.carry.parties.is_empty() => {
-            let carry = who_can(scenario, control, (&control.carry, "carry"));
+            let carry = who_can(scenario, control, (&control.carry, "pass"));
             match control.stop.smallest.len() {
                 1 => format!("{carry} Any one of them can stop it alone."),
                 n => format!("{carry} Any {} can stop it.", in_words(n)),
             }
         }
         Ok(control) => {
-            let [carry, stop] = [(&control.carry, "carry"), (&control.stop, "stop")].map(|side| who_can(scenario, control, side));
+            let [carry, stop] = [(&control.carry, "pass"), (&control.stop, "stop")].map(|side| who_can(scenario, control, side));
             format!("{carry} {stop}")
         }
         Err(why @ (Compound::NEVER | Compound::ALWAYS)) => format!("{}.", capital(why)),
-        Err(why) => format!("Who can carry or stop it cannot be read off the rules: {why}."),
+        Err(why) => format!("Who can pass or stop it cannot be read off the rules: {why}."),
     }
 }
 
@@ -59,7 +62,8 @@ fn who_can(scenario: &Scenario, control: &Control, (can, verb): (&Coalitions, &s
     let lot = if control.has_panel { ", whoever is drawn" } else { "" };
     let sentence = if can.parties.is_empty() {
         let (parts, n) = (describe_coalition(scenario, control, &can.smallest, false), in_words(can.smallest.len()));
-        let against = if verb == "carry" && can.smallest.len() < control.n_parties { " against all others" } else { "" };
+        let against =
+            if verb == "pass" && can.smallest.len() < control.n_parties { " if everybody else votes against" } else { "" };
         match (can.is_proven, &parts[..]) {
             (true, [all]) if control.game.are_alike(control.game.parties()) => {
                 format!("it takes {all} to {verb} it{against}{lot}.")

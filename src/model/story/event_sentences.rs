@@ -47,8 +47,8 @@ impl Scene<'_> {
                 format!("{body} meets, {} present{what}", words::people(present))
             }
             Event::Tabled(body, _, n) => {
-                let have = if n == 1 { "has" } else { "have" };
-                format!("{} considers it, {} present {have} a say", self.names.body(body), count(n))
+                let some = if n == 0 { "none".to_owned() } else { count(n) };
+                format!("{} considers it, {some} of those present may take part", self.names.body(body))
             }
             Event::Voted(_, p, choice) => format!("{who} {}", self.describe_ballot(p, moment.tally.stage, choice, s)),
             Event::Marked(_, _, mark) => format!("{who} {}", words::mark(mark, s)),
@@ -143,7 +143,7 @@ impl Scene<'_> {
     pub fn worth(&self, p: ProposalId) -> String {
         let worth = self.world.proposals().worth()[p.idx()];
         let word = if worth < 0.0 { "harmful" } else { "good" };
-        format!("{word}: worth {worth:.2}")
+        format!("{word}: worth {worth:.2} on the merit scale")
     }
 
     fn describe_ballot(&self, p: ProposalId, stage: Option<StageId>, choice: Ballot, s: &str) -> String {

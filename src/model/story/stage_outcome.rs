@@ -34,13 +34,12 @@ pub fn done(scenario: &Scenario, stage: &Stage, tally: &Tally) -> String {
             let shown = sides.iter().filter(|(side, word)| side.seats > 0 || ["for", "against"].contains(word));
             let said: Vec<String> =
                 shown.map(|(side, word)| format!("{} {word}{}", n(side.seats), weights.behind(*side))).collect();
-            let comma = if weights.are_said() { "," } else { "" };
             let represented = stage.mechanism.delegation().is_some() && tally.count.cast().seats > tally.took_part;
             let delegated = if represented { ", delegated votes included" } else { "" };
             let vetoes = Some(tally.standing).filter(|vetoes| vetoes.seats > 0);
             let vetoes =
                 vetoes.map_or_else(String::new, |side| format!(", {} with a veto{}", n(side.seats), weights.behind(side)));
-            format!("{}{comma} of {all}{delegated}{vetoes}", said.join(", "))
+            format!("{}, out of {all}{delegated}{vetoes}", said.join(", "))
         }
         Asks::Choice(says) => {
             let yes = tally.count.yes;

@@ -146,6 +146,9 @@ impl Sheet {
                 }
                 Unit::Millionths | Unit::Parts(_) => self.fmt_ceiling(quotas[0]),
             };
+            if n == 1 && quota == "1" && self.fmt_ceiling(total) == "1" {
+                return format!("{done} the only vote");
+            }
             return format!("{done} {quota} or more of {} votes", self.fmt_ceiling(total));
         }
         let heads = quotas.iter().position(|&quota| quota <= total).unwrap_or(n);

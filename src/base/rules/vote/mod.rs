@@ -302,7 +302,7 @@ impl Rule for Vote {
     }
 
     fn outcomes(&self) -> [&'static str; 3] {
-        ["it is carried", "it is voted down", "it lapses for want of votes"]
+        ["it passes", "it is voted down", "it lapses for want of votes"]
     }
 
     fn stopped_by(&self, body: &str) -> String {

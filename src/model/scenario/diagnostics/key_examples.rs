@@ -70,7 +70,7 @@ pub fn example(path: &[&str]) -> Option<String> {
 pub fn way_out(path: &[&str]) -> Option<String> {
     let example = example(path).map(|example| format!("for example `{example}`"));
     let meaning = || Some(key_description(path)?.trim_end_matches('.').split_whitespace().collect::<Vec<&str>>().join(" "));
-    example.or_else(|| Some(format!("what `{}` says: {}", path.last()?, meaning()?)))
+    example.or_else(|| Some(format!("`{}`: {}", path.last()?, meaning()?)))
 }
 
 /// Words that say all there is to say at a path, without a value of their own.

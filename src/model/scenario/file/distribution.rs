@@ -113,7 +113,7 @@ impl<'de> Visitor<'de> for DistributionVisitor {
     type Value = Attention;
     fn expecting(&self, out: &mut fmt::Formatter) -> fmt::Result {
         match self.allows_rate {
-            true => out.write_str("a rate such as `\"1 item per week\"`, a number a day, or a law"),
+            true => out.write_str("a rate such as `\"1 item per week\"`, a number a day, or a distribution"),
             false => out.write_str("a number, or a distribution such as `{ normal = { mean = 0.4, sd = 0.1 } }`"),
         }
     }
@@ -124,7 +124,7 @@ impl<'de> Visitor<'de> for DistributionVisitor {
         match Number::new(found) {
             _ if self.allows_rate && found < 0.0 => Err(Rate::refused(&found)),
             Some(number) => Ok(Attention::Law(Law(Distribution::Fixed(number.0)))),
-            None => Err(outside(found, "a number or a law")),
+            None => Err(outside(found, "a number or a distribution")),
         }
     }
     fn visit_str<E: Error>(self, text: &str) -> Result<Attention, E> {
@@ -136,7 +136,7 @@ impl<'de> Visitor<'de> for DistributionVisitor {
     fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<Attention, A::Error> {
         let table = LawTable::deserialize(MapAccessDeserializer::new(&mut map))?;
         if map.next_key::<IgnoredAny>()?.is_some() {
-            return Err(A::Error::custom("expected one law, found more than one"));
+            return Err(A::Error::custom("expected one distribution, found more than one"));
         }
         table.into_distribution().map(Attention::Law)
     }

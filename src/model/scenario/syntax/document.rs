@@ -109,6 +109,9 @@ impl<'t> Document<'t> {
         let shown = shown
             .map(|shown| if words.is_empty() { shown } else { format!("write {}, or {shown}", error_messages::list(&words)) });
         let hint = if hint.as_ref().is_some_and(sure) { hint } else { shown.or(hint).or_else(|| way_out(&path)) };
+        let is_head_count = path.ends_with(&["meets", "quorum"])
+            && message.rsplit_once("found ").is_some_and(|(_, found)| found.parse::<u32>().is_ok());
+        let hint = hint.map(|hint| if is_head_count { hint + "; for three of five members, write `\"3/5\"`" } else { hint });
         let mut problem = Problem { hint, ..self.problem(span, message) };
         // The format has dates, and its reader takes them for tables.
         let begins = problem.span.as_ref().and_then(|span| problem.text.get(span.start..)?.chars().next());

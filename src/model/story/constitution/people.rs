@@ -108,6 +108,7 @@ impl TextRenderer<'_> {
         let slots = |slots| format!("it takes up at most {}, the oldest first", counted(slots, "item"));
         Prose::of(format!("a meeting is held every {}", self.fmt_time(meets.every)))
             .and(meets.quorum.map_or_else(|| "it has no quorum".to_owned(), quorum))
+            .and_if(meets.quorum.is_some(), "otherwise its proposals wait for the next meeting")
             .and_any(meets.slots.map(slots))
     }
 }

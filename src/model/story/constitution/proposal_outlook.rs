@@ -87,9 +87,13 @@ impl TextRenderer<'_> {
                 Prose::of(format!("no step applies, so a proposal is accepted at once{but}"))
             }
             Ok(worst) if !unless.is_empty() => {
-                let cost = (!recesses.is_empty()).then(|| format!(": each missed meeting adds {}", joined(&recesses, "or")));
-                let caveat = format!("but the wait has no limit if {}{}", joined(&unless, "or"), cost.unwrap_or_default());
-                soonest.and(format!("if nothing holds it up, it is decided {}", when("within", worst))).and(caveat)
+                let others: Vec<String> = unless.iter().filter(|delay| delay.as_str() != Timing::ADJOURNMENT).cloned().collect();
+                let cost = if recesses.is_empty() { String::new() } else { format!(" {}", joined(&recesses, "or")) };
+                let missed = format!("each meeting that misses its quorum or runs out of time adds{cost} to the wait");
+                soonest
+                    .and(format!("if nothing holds it up, it is decided {}", when("within", worst)))
+                    .and_if(others.len() < unless.len(), missed)
+                    .and_any((!others.is_empty()).then(|| format!("the wait has no limit if {}", joined(&others, "or"))))
             }
             Ok(worst) if best == Some(worst) => {
                 Prose::of(format!("a proposal that succeeds is accepted {}", when("after exactly", worst)))
