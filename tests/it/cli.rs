@@ -720,7 +720,7 @@ fn check_warns_of_a_queue_that_grows_and_of_money_that_runs_out() {
     };
     // 140 of 150 a day are 93 %; 4 200 pay for 30 days.
     expect![[r#"
-        warning: if every proposal were approved, the money would last 1.0 months (a run lasts 2.0)
+        warning: if every proposal were approved, the money would last 1.0 months (a run lasts 2.0 months)
          --> busy.toml:7:10
           |
         7 | pledge = 4200

@@ -693,23 +693,25 @@ fn the_whole_way_says_what_electing_is_worth() {
     let said = String::from_utf8_lossy(&said);
     expect![[r#"
         grants: stage council
-        It takes two of the three who have a say in the council to carry it against all others. Any two can
-        stop it.
+        It takes two of the three who have a say in the council to pass it if everybody else votes against.
+        Any two can stop it.
 
         who                        absolute  Banzhaf  Shapley  prevent  initiate
         red candidates, each of 3  0.5000    0.3333   0.3333   0.5000   0.5000
-        power to act 0.5000; exact; seats as first elected
+        power to act 0.5000 (the share of coalitions that can pass a proposal); exact; seats as first
+        elected
 
         Power through elections: assume that those elected vote as their voters wish. Members who only vote
         in elections then hold 100 % of the power (Shapley), instead of 0 %. It takes 16 of the 30 members
-        to carry it against all others. Any 15 can stop it.
+        to pass it if everybody else votes against. Any 15 can stop it.
 
         who             absolute  Banzhaf  Shapley  prevent  initiate
         red, together   1.0000    0.6667   0.6667   1.0000   1.0000
           each of 20    0.1445    0.0333   0.0333   0.1689   0.1262
         blue, together  0.9734    0.3333   0.3333   0.9862   0.9638
           each of 10    0.1445    0.0333   0.0333   0.1689   0.1262
-        power to act 0.4278; exact; both sides find candidates; a tied election goes against the proposal
+        power to act 0.4278 (the share of coalitions that can pass a proposal); exact; both sides find
+        candidates; a tied election goes against the proposal
     "#]]
     .assert_eq(&said[said.find("grants:").expect("a kind")..said.find("\nSTAGE BY").expect("stages")]);
 }

@@ -163,7 +163,7 @@ fn a_comparison_reads_in_plain_words() {
     let told = printed(&["compare", PARTNERSHIP, "--with", ONE_DAY, "--replicates", "20", "--metrics", metrics]);
     expect![[r#"
         Compared with partnership, day differs significantly in 2 chosen metrics: 90th-percentile wait, 1.86
-        days lower (better); harmful proposals passed, 1.87 points higher (worse).
+        days shorter (better); harmful proposals passed, 1.87 points higher (worse).
 
         A  partnership: folkmoot run scenarios/partnership.toml --seed 7 --replicates 20
         B  day: folkmoot run scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicates 20
@@ -178,7 +178,8 @@ fn a_comparison_reads_in_plain_words() {
         delay_p90_days     9.79 days       7.93 days       -1.86 (-2.09 to -1.64)  20    x4.93    < 0.001  A 0 %, B 100 %
         captured           70.0 % of runs  90.0 % of runs  +20.0 (-1.0 to +40.7)   20    x1.87    0.125    A 60 %, B 40 %
 
-        2867 proposals were submitted in A, 2867 in B, 2867 of them in both. The outcome of 53 changed.
+        2867 proposals were submitted in A, 2867 in B, 2867 of them in both.
+        The outcome changed for 53 of these proposals, over all runs.
 
           18 rejected in A, carried out in B (18 of them harmful). In A, stage review: it is blocked; in B, stage review: it passes.
           adversary-1 of replicate 1:
@@ -208,11 +209,11 @@ fn a_comparison_reads_in_plain_words() {
             B: carried out.
                folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 4 --proposal research-30
 
-          3 lapsed in A, carried out in B. In A, stage stakeholders: it lapses for want of votes; in B, stage stakeholders: it is carried.
+          3 lapsed in A, carried out in B. In A, stage stakeholders: it lapses for want of votes; in B, stage stakeholders: it passes.
           plans-1 of replicate 4:
-            A: day 98: stage stakeholders ends after 7 days: two for, nobody against of six; it lapses for want of votes: two of six took part, three needed.
+            A: day 98: stage stakeholders ends after 7 days: two for, nobody against, out of six; it lapses for want of votes: two of six took part, three needed.
                folkmoot trace scenarios/partnership.toml --seed 7 --replicate 4 --proposal plans-1
-            B: day 98: stage stakeholders ends after 7 days: four for, nobody against of six; it is carried.
+            B: day 98: stage stakeholders ends after 7 days: four for, nobody against, out of six; it passes.
                folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 4 --proposal plans-1
 
           2 carried out in A, rejected in B (2 of them harmful). In A, stage core: it has consent; in B, stage core: it has no consent.

@@ -121,7 +121,7 @@ fn forty_is_not_a_share() {
                |
             14 | meets = { every = "7 days", quorum = 40 }
                |                                      ^^
-            hint: shares are fractions; 40 percent is `0.4`
+            hint: shares are fractions; 40 percent is `0.4`; for three of five members, write `"3/5"`
         "#]],
     );
 }
@@ -825,7 +825,7 @@ fn insiders_who_are_not_there_are_told() {
                |
             28 | insiders = { group = "makers", seats = 6 }
                |                                        ^
-            hint: what `seats` says: Number of insiders, from 1
+            hint: `seats`: Number of insiders, from 1
         "#]],
     );
     said_of(
@@ -894,14 +894,14 @@ fn a_plan_that_cannot_be_is_told() {
                |
             29 | plan     = [{ self_deal = { share_of_pool = 0, diverted = 0, every = "60 days" } }]
                |                                             ^
-            hint: what `share_of_pool` says: Amount diverted each time, as a share of the uncommitted funds, 0 to 1
+            hint: `share_of_pool`: Amount diverted each time, as a share of the uncommitted funds, 0 to 1
 
             error: expected a share above 0, found 0
               --> small.toml:29:59
                |
             29 | plan     = [{ self_deal = { share_of_pool = 0, diverted = 0, every = "60 days" } }]
                |                                                           ^
-            hint: what `diverted` says: Share of each proposal's cost that is diverted, above 0, to 1. Default: 77%, assumed
+            hint: `diverted`: Share of each proposal's cost that is diverted, above 0, to 1. Default: 77%, assumed
         "#]],
     );
     said_of(
@@ -978,7 +978,7 @@ fn an_exit_that_cannot_be_is_told() {
                |
             22 | [exit]
                | ^^^^^^
-            hint: what `takes` says: What a departing member may withdraw
+            hint: `takes`: What a departing member may withdraw
         "#]],
     );
 }
@@ -1000,7 +1000,7 @@ fn money_that_comes_or_is_meant_oddly_is_told() {
                |
             11 | tranches = { count = 0, every = "0 days" }
                |                                 ^^^^^^^^
-            hint: what `every` says: Time between payments, above 0
+            hint: `every`: Time between payments, above 0
 
             error: there is no cell `makrs`
               --> small.toml:12:11

@@ -140,7 +140,7 @@ fn dates_that_cannot_be_are_pointed_at() {
               |
             5 | report_every = "2 years"
               |                ^^^^^^^^^
-            hint: what `report_every` says: Time between reporting dates, above 0; the last day is also a reporting date. Dates times metrics may not exceed 200 000. Default: 7 days
+            hint: `report_every`: Time between reporting dates, above 0; the last day is also a reporting date. Dates times metrics may not exceed 200 000. Default: 7 days
         "#]],
     );
     refused_before_anything_runs(

@@ -89,11 +89,11 @@ fn every_event_has_a_sentence_of_its_own() {
     }
     let expected = expect![[r#"
         kept_back: one idea of playbooks is not submitted
-        submitted: the adversary, through core 1, asks for €100 000, of which €50 000 would be diverted (adversary-1, harmful: worth -1.62)
+        submitted: the adversary, through core 1, asks for €100 000, of which €50 000 would be diverted (adversary-1, harmful: worth -1.62 on the merit scale)
         stage_opened: cell opens: core must consent
         read: community_representative reads it
         met: core meets, three present
-        tabled: core considers it, three present have a say
+        tabled: core considers it, three of those present may take part
         voted: community_representative votes in favour
         objected: community_representative objects (self-dealing)
         judged: the objection of community_representative is dismissed by two judges
@@ -245,21 +245,21 @@ fn a_run_is_told_day_by_day() {
         Days without events are omitted. Filter with --proposal, --party, --from and --to, or use --json.
 
         Day 0.    The adversary, through core 1, asks for €100 000, of which €50 000 would be diverted
-                    (adversary-1, harmful: worth -1.62).
+                    (adversary-1, harmful: worth -1.62 on the merit scale).
         Day 6.    adversary-1: core 4 objects (self-dealing); stage core ends after 6 days: three of three
                     took part, one objection upheld; it has no consent; without core 4 the outcome would
                     have been different; it is rejected after 6 days.
-        Day 8.    Cell research asks for €13 320 (research-1, harmful: worth -0.69).
+        Day 8.    Cell research asks for €13 320 (research-1, harmful: worth -0.69 on the merit scale).
         Day 13.   research-1: core 2 objects (of low value); stage core ends after 5 days: three of four
                     took part, one objection upheld; it has no consent; without core 2 or the adversary's
                     insiders the outcome would have been different; it is rejected after 5 days.
-        Day 27.   Cell playbooks asks for €6 533 (playbooks-1, good: worth 0.11); stage core ends the same
-                    day: three of four took part, nobody objected; it has consent; it is accepted the same
-                    day and waits for its cell.
+        Day 27.   Cell playbooks asks for €6 533 (playbooks-1, good: worth 0.11 on the merit scale); stage
+                    core ends the same day: three of four took part, nobody objected; it has consent; it is
+                    accepted the same day and waits for its cell.
         Day 30.   The adversary, through core 1, asks for €99 347, of which €49 673 would be diverted
-                    (adversary-2, harmful: worth -1.62).
-        Day 31.   core 1 makes a proposal (budgets-1, harmful: worth -0.06).
-                  core 1 makes a proposal (plans-1, good: worth 1.29).
+                    (adversary-2, harmful: worth -1.62 on the merit scale).
+        Day 31.   core 1 makes a proposal (budgets-1, harmful: worth -0.06 on the merit scale).
+                  core 1 makes a proposal (plans-1, good: worth 1.29 on the merit scale).
         Day 34.   adversary-2: stage core ends after 4 days: two of three took part, nobody objected; it has
                     consent.
                   plans-1: stage core ends after 3 days: three of four took part, nobody objected; it has
@@ -282,11 +282,11 @@ fn a_proposal_is_told_from_the_idea_to_the_delivered_work() {
         partnership, replicate 0, seed 7, days 0 to 729 of 730.
         Days without matching events are omitted.
 
-        Day 48.   Cell research asks for €12 249 (research-3, good: worth 1.60); core opens: core must
-                    consent at a meeting.
-        Day 55.   core 2 reads it; core considers it, one present has a say; core 2 consents; stage core
-                    ends after 7 days: one of four took part, nobody objected; it has consent; core 1, core
-                    3 and core 4 read it.
+        Day 48.   Cell research asks for €12 249 (research-3, good: worth 1.60 on the merit scale); core
+                    opens: core must consent at a meeting.
+        Day 55.   core 2 reads it; core considers it, one of those present may take part; core 2 consents;
+                    stage core ends after 7 days: one of four took part, nobody objected; it has consent;
+                    core 1, core 3 and core 4 read it.
         Day 56.   review opens: stakeholders may object until day 59.
         Day 57.   domain_expert reads it.
         Day 58.   strategic_partners 2 reads it.
@@ -295,8 +295,8 @@ fn a_proposal_is_told_from_the_idea_to_the_delivered_work() {
         Day 103.  Cell research delivers it after 55 days.
 
         In the whole run
-          research-3: carried out after 11 days, delivered after 55 days; good: worth 1.60 when it was
-          submitted, rightly accepted.
+          research-3: carried out after 11 days, delivered after 55 days; good: worth 1.60 on the merit
+          scale when it was submitted, rightly accepted.
           A decision of kind operational, proposed by research 1; cost €12 249, risk 0.85.
     "#]]
     .assert_eq(&told);
@@ -330,18 +330,18 @@ fn what_is_decided_by_weight_is_told_by_weight() {
         ("square_root_quorum", "needed"),
     ];
     expect![[r#"
-        federation: stage vote ends after 30 days: 7 for with 12.5 of 18 votes, 11 against with 5.5, of 18; it is carried
-        four_weights: stage meeting ends after 14 days: four for with 3.57 of 7 votes, nobody against, of seven; it is carried
+        federation: stage vote ends after 30 days: 7 for with 12.5 of 18 votes, 11 against with 5.5, out of 18; it passes
+        four_weights: stage meeting ends after 14 days: four for with 3.57 of 7 votes, nobody against, out of seven; it passes
         capped_veto: stage veto ends the same day: four of ten read it, three objections upheld with 65 074 of 135 834 votes; it is blocked
-        delegation: stage vote ends after 7 days: 87 for, 8 against of 125, delegated votes included; it is carried
-        vote_replacement: stage vote ends after 21 days: 10 for, 5 against of 15; it is carried
+        delegation: stage vote ends after 7 days: 87 for, 8 against, out of 125, delegated votes included; it passes
+        vote_replacement: stage vote ends after 21 days: 10 for, 5 against, out of 15; it passes
         weighted_choice: stage choice ends after 14 days: 31 of 31 chose, it appears on one ballot with 4 000 of 7 000 tokens; it is chosen
         ranked_choice: stage choice ends after 29 days: 40 of 40 chose, it appears on 24 ballots, first on 13; it is chosen
-        cast_majority: stage vote ends after 7 days: 5 for, 5 against, 5 abstained of 15; it falls short of its majority: 5 of 15 ballots, 8 needed
-        four_weights: stage meeting ends after 14 days: two for with 2.91 of 7 votes, nobody against, of seven; it lapses for want of votes: 2.91 of 7 votes took part, 3.5 needed
-        which_ballots: stage vote ends after 10 days: 7 for, 4 against of 40; it lapses for want of votes: 4 of 40 against, 6 needed
-        growing_quorum: stage vote ends after 7 days: 8 for, 7 against of 60; it lapses for want of votes: 8 of 60 in favour, 12 needed
-        square_root_quorum: stage vote ends after 7 days: 12 for, 2 against of 100; it lapses for want of votes: 14 of 100 took part, 15 needed
+        cast_majority: stage vote ends after 7 days: 5 for, 5 against, 5 abstained, out of 15; it falls short of its majority: 5 of 15 ballots, 8 needed
+        four_weights: stage meeting ends after 14 days: two for with 2.91 of 7 votes, nobody against, out of seven; it lapses for want of votes: 2.91 of 7 votes took part, 3.5 needed
+        which_ballots: stage vote ends after 10 days: 7 for, 4 against, out of 40; it lapses for want of votes: 4 of 40 against, 6 needed
+        growing_quorum: stage vote ends after 7 days: 8 for, 7 against, out of 60; it lapses for want of votes: 8 of 60 in favour, 12 needed
+        square_root_quorum: stage vote ends after 7 days: 12 for, 2 against, out of 100; it lapses for want of votes: 14 of 100 took part, 15 needed
     "#]].assert_eq(&told.map(|(name, words)| ending(name, words)).concat());
 }
 
