@@ -4,6 +4,7 @@
 
 pub(super) mod capture;
 mod collusion;
+mod exposure;
 mod ledger;
 mod market;
 mod outlook;
@@ -28,8 +29,7 @@ pub(in crate::world) struct AdversaryState {
     collusion: collusion::Colluders,
     past_outcomes: Experience,
     hidden_thefts: Vec<UndiscoveredTheft>,
-    /// Those of whom a theft has come out.
-    exposed_thieves: Vec<PartyId>,
+    track_records: exposure::TrackRecords,
     /// Proposals so far, harmless ones among them.
     n_proposals: u32,
     /// Whether the insiders oppose what others bring today.
@@ -38,12 +38,12 @@ pub(in crate::world) struct AdversaryState {
     packed_meeting_body: Option<BodyId>,
 }
 
-reusable!(AdversaryState: collusion, hidden_thefts, exposed_thieves);
+reusable!(AdversaryState: collusion, hidden_thefts, track_records);
 
 impl AdversaryState {
     /// Whether a theft of this party's has come out.
     pub fn is_exposed(&self, party: PartyId) -> bool {
-        self.exposed_thieves.contains(&party)
+        self.track_records.is_exposed(party)
     }
 
     /// Whether all insiders come to today's meeting of a body.
@@ -94,14 +94,17 @@ impl World<'_> {
         if self.proposals.diverted[proposal.idx()] == Money(0) {
             return;
         }
-        let experience = &mut self.adversary.past_outcomes;
+        let AdversaryState { past_outcomes: experience, track_records, .. } = &mut self.adversary;
+        let proposer = self.proposals.proposer[proposal.idx()];
         experience.n_open -= 1;
         match outcome {
             Outcome::Executed => {
+                track_records.note_paid(proposer);
                 experience.n_paid += 1;
                 experience.setbacks = experience.setbacks.saturating_sub(1);
             }
             Outcome::Rejected | Outcome::Lapsed | Outcome::Withdrawn => {
+                track_records.note_rejected(proposer);
                 experience.n_stopped += 1;
                 experience.setbacks += 1;
                 experience.last_rejection = Some(self.now);
@@ -156,6 +159,7 @@ impl World<'_> {
     }
 
     /// The insider who asks: of those in the body that it asks through who may do so today, the first, or the least suspected.
+    /// An exposed insider whose proposals are rejected comes last, and in the end gives up.
     fn choose_insider_proposer(&self, adversary: &Adversary, takes_turns: bool) -> Option<PartyId> {
         let source = &self.scenario.sources[adversary.source.idx()];
         let is_open = self.accepts_submissions() && self.scenario.kinds[source.kind.idx()].admission.is_open_to(source.body);
@@ -164,9 +168,10 @@ impl World<'_> {
         }
         let is_insider = |party: &PartyId| self.parties.bought[party.idx()] && self.parties.active[party.idx()];
         let may_ask = |party: &PartyId| self.can_admit(source.kind, *party) && !self.is_barred(source.kind, *party);
-        let mut able = self.seats.chairs(source.body).filter(is_insider).filter(may_ask);
-        let distrust = &self.parties.distrust;
-        if takes_turns { able.min_by(|one, other| distrust[one.idx()].total_cmp(&distrust[other.idx()])) } else { able.next() }
+        let able = self.seats.chairs(source.body).filter(is_insider).filter(may_ask);
+        let distrust = |party: PartyId| if takes_turns { self.parties.distrust[party.idx()] } else { 0.0 };
+        let willing = able.filter_map(|party| Some((self.adversary.track_records.rejections(party)?, distrust(party), party)));
+        willing.min_by(|one, other| one.0.cmp(&other.0).then(one.1.total_cmp(&other.1))).map(|(.., party)| party)
     }
 
     /// The body that takes up a request of this cost at a meeting today, if so many honest members are known to miss that.
@@ -228,10 +233,7 @@ impl World<'_> {
     pub(crate) fn discover_due_thefts(&mut self) {
         while let Some(at) = self.adversary.hidden_thefts.iter().position(|secret| secret.discovered_at <= self.now) {
             let found = self.adversary.hidden_thefts.remove(at).proposal;
-            let thief = self.proposals.proposer[found.idx()];
-            if !self.adversary.is_exposed(thief) {
-                self.adversary.exposed_thieves.push(thief);
-            }
+            self.adversary.track_records.expose(self.proposals.proposer[found.idx()]);
             self.adversary.past_outcomes.last_discovery = Some(self.now);
             self.events.push(Event::Discovered(found));
             self.react_to_found_theft(found);

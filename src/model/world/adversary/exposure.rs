@@ -1,0 +1,63 @@
+//! Which insiders have been exposed, and which of them the adversary still sends to ask for money.
+
+use crate::reuse::reusable;
+use folkmoot_base::units::PartyId;
+
+/// Rejections in a row after which an exposed insider stops asking; assumed. Each proposal paid since its exposure adds one.
+const PATIENCE: u32 = 3;
+
+/// How the dishonest proposals of one insider have fared.
+#[derive(Clone, Copy)]
+struct TrackRecord {
+    party: PartyId,
+    is_exposed: bool,
+    n_rejected_in_a_row: u32,
+    n_paid_since_exposure: u32,
+}
+
+/// The track records of the insiders who have asked for money.
+#[derive(Default)]
+pub(super) struct TrackRecords {
+    records: Vec<TrackRecord>,
+}
+
+reusable!(TrackRecords: records);
+
+impl TrackRecords {
+    /// Returns whether a theft of this party has been discovered.
+    pub fn is_exposed(&self, party: PartyId) -> bool {
+        self.exposed(party).is_some()
+    }
+
+    /// Returns the rejections in a row that an exposed insider has met; 0 for any other. `None` once it has given up.
+    pub fn rejections(&self, party: PartyId) -> Option<u32> {
+        let Some(record) = self.exposed(party) else { return Some(0) };
+        (record.n_rejected_in_a_row < PATIENCE + record.n_paid_since_exposure).then_some(record.n_rejected_in_a_row)
+    }
+
+    pub fn expose(&mut self, party: PartyId) {
+        self.entry(party).is_exposed = true;
+    }
+
+    pub fn note_paid(&mut self, party: PartyId) {
+        let record = self.entry(party);
+        record.n_rejected_in_a_row = 0;
+        record.n_paid_since_exposure += u32::from(record.is_exposed);
+    }
+
+    pub fn note_rejected(&mut self, party: PartyId) {
+        self.entry(party).n_rejected_in_a_row += 1;
+    }
+
+    fn exposed(&self, party: PartyId) -> Option<&TrackRecord> {
+        self.records.iter().find(|record| record.party == party && record.is_exposed)
+    }
+
+    fn entry(&mut self, party: PartyId) -> &mut TrackRecord {
+        let at = self.records.iter().position(|record| record.party == party).unwrap_or_else(|| {
+            self.records.push(TrackRecord { party, is_exposed: false, n_rejected_in_a_row: 0, n_paid_since_exposure: 0 });
+            self.records.len() - 1
+        });
+        &mut self.records[at]
+    }
+}
