@@ -37,7 +37,7 @@ pub const METRICS: &[Metric] = &[
         unit: Unit::Share,
         better: Better::Down,
         topic: Topic::Theft,
-        is_headline: true,
+        is_headline: false,
         definition: "Share of the dishonest proposals that were paid, excluding harmless ones.",
         source: "guides: capture risk",
         value: Value::OfRun(|r| harmful_pass_rate(r, |l| l.adversary)),
