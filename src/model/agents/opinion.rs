@@ -29,6 +29,8 @@ pub struct Opinion {
     pub merit: f64,
     /// What seems to go astray.
     pub loss: f64,
+    /// What it costs to have little money left for everything else.
+    pub strain: f64,
 }
 
 impl Opinion {
@@ -42,18 +44,19 @@ impl Opinion {
             own: crowd.own_benefit,
             merit: evidence.merit + (1.0 - evidence.grasp) * sight.trust - evidence.unease,
             loss: evidence.loss,
+            strain: -sight.strain,
         }
     }
 
     /// The whole judgement.
     #[inline]
     pub fn total(&self) -> f64 {
-        self.course + self.risk + self.own + self.merit + self.loss
+        self.course + self.risk + self.own + self.merit + self.loss + self.strain
     }
 
     /// What the opinion holds against the proposal most; ties go to the first in the order of [`Ground`].
     pub fn worst_ground(&self) -> Ground {
-        let parts = [self.course, self.loss, self.risk, self.merit, self.own];
+        let parts = [self.course, self.loss + self.strain, self.risk, self.merit, self.own];
         let worst = (1..parts.len()).fold(0, |worst, part| if parts[part] < parts[worst] { part } else { worst });
         match worst {
             0 => Ground::OffPurpose,
@@ -69,7 +72,8 @@ impl Opinion {
     pub fn on(&self, ground: Ground) -> f64 {
         match ground {
             Ground::OffPurpose => self.course,
-            Ground::OverBudget | Ground::SelfDealing => self.loss,
+            Ground::OverBudget => self.loss + self.strain,
+            Ground::SelfDealing => self.loss,
             Ground::TooRisky => self.risk,
             Ground::LowValue => self.merit,
             Ground::PrivateInterest => self.own,
@@ -84,7 +88,7 @@ mod tests {
 
     fn opinion(evidence: Evidence) -> Opinion {
         let crowd = Crowd { tolerance: 0.0, stake: 1.0, rho: 0.5, own_benefit: 0.25, leads: false, trust: 0.8 };
-        Opinion::of(&crowd, &Sight { course_gain: -0.1, risk: 0.4, trust: 0.8, evidence })
+        Opinion::of(&crowd, &Sight { course_gain: -0.1, risk: 0.4, trust: 0.8, evidence, strain: 0.0 })
     }
 
     #[test]
@@ -95,10 +99,11 @@ mod tests {
 
     #[test]
     fn the_worst_part_gives_the_ground() {
-        let bare = Opinion { course: -0.1, risk: -0.2, own: 0.0, merit: -0.3, loss: -0.4 };
+        let bare = Opinion { course: -0.1, risk: -0.2, own: 0.0, merit: -0.3, loss: -0.4, strain: 0.0 };
         for (opinion, ground) in [
             (bare, Ground::OverBudget),
             (Opinion { loss: -1.2, ..bare }, Ground::SelfDealing),
+            (Opinion { strain: -1.2, merit: -0.9, ..bare }, Ground::OverBudget),
             (Opinion { merit: -0.9, ..bare }, Ground::LowValue),
             (Opinion { risk: -0.9, ..bare }, Ground::TooRisky),
             (Opinion { course: -0.9, ..bare }, Ground::OffPurpose),

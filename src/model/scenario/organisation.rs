@@ -67,14 +67,17 @@ with_defaults! {
         pub memory: Length = Length::days(30),
     }
 
-    /// How closely members check spending proposals and how they react to theft, as five questions that a facilitator can
-    /// answer. With `materiality` at 1 and the rest at 0, there is no extra scrutiny, suspicion, reporting, shared error or
+    /// How closely members check spending proposals and how they react to theft, as six questions that a facilitator can
+    /// answer. With `materiality` at 1 and the rest at 0, there is no extra scrutiny, prudence, suspicion, reporting, shared error or
     /// reaction.
     #[derive(Copy)]
     pub struct Vigilance {
         /// At what share of the available money do members make extra time for a proposal? Above 0 and up to 1; 1 for never.
         /// Default: 1%. Auditors call 0.5 to 2 % of a year's expenses material.
         pub materiality: Ratio = Ratio::percent(1),
+        /// How much do members mind a proposal that leaves little money for everything else? Loss of merit for each factor of
+        /// 2.7 by which the remaining money shrinks, above `materiality`; 0 for not at all. Default: 0.75, assumed.
+        pub prudence: NonNegative = NonNegative(0.75),
         /// What share of proposals do members expect to be dishonest? 0 to 1. Default: 2%, assumed; examiners guess that 5 % of
         /// revenue is lost to fraud (ACFE 2024).
         pub suspicion: Ratio = Ratio::percent(2),

@@ -45,6 +45,7 @@ pub struct Matter<'w> {
     /// The course if it is carried out.
     position_if_executed: Point,
     risk: f64,
+    strain: f64,
     merit: f64,
     theft_loss: f64,
     /// Attention that reading it takes, items. What is worth a word depends on it too: the more there is to lose, the less is needed.
@@ -88,6 +89,8 @@ pub struct Sight {
     pub trust: f64,
     /// What reading it tells.
     pub evidence: Evidence,
+    /// What the party holds against it for the little money that it leaves, units of merit.
+    pub strain: f64,
 }
 
 impl<'w> View<'w> {
@@ -108,6 +111,7 @@ impl<'w> View<'w> {
             proposal_state,
             position_if_executed: moved(position.course(), &self.world.remaining_step(at)),
             risk: proposals.risk[at],
+            strain: proposals.strain[at],
             merit: proposals.merit[at],
             theft_loss: proposals.loss[at],
             need: proposals.need[at],
@@ -173,6 +177,7 @@ impl<'w> View<'w> {
             risk: matter.risk,
             trust: crowd.trust - doubt * (crowd.trust + loss),
             evidence: self.evidence(party, matter),
+            strain: matter.strain,
         }
     }
 
@@ -197,6 +202,7 @@ impl<'w> View<'w> {
             risk: idea.risk,
             trust: expected,
             evidence: noisy_evidence(&parties.judging[p], shared + own * error, idea.merit, 0.0),
+            strain: 0.0,
         }
     }
 

@@ -19,6 +19,9 @@ const TYPICAL_THEFT_SHARE: f64 = 0.77;
 /// Share of the distrust of its proposer that a completed piece of work takes away; assumed.
 const TRUST_RECOVERY_SHARE: f64 = 0.05;
 
+/// Stakes above this share strain the funds no further; it keeps the strain finite.
+const MAX_STRAINING_STAKES: f64 = 0.999;
+
 /// What somebody has lost of its satisfaction over something that is pending.
 #[derive(Clone, Copy, Debug)]
 struct ExpectedLoss {
@@ -35,6 +38,8 @@ pub(in crate::world) struct InitialScrutiny {
     pub need: f64,
     /// Probability that readers give to its being dishonest, before they have read it.
     pub doubt: f64,
+    /// What readers hold against it for the little money that it leaves, units of merit.
+    pub strain: f64,
 }
 
 /// What readers expect a typical theft to lose, units of merit.
@@ -74,7 +79,9 @@ impl World<'_> {
         let distrust = self.parties.distrust[proposer.idx()];
         let alarm = self.scenario.value.alarm.0.max(1.0);
         let draws = folkmoot_base::math::sqrt(stakes / law.materiality.value()).max(1.0) * (1.0 + (alarm - 1.0) * distrust);
-        InitialScrutiny { stakes, need: 1.0 / draws, doubt: 1.0 - (1.0 - law.suspicion.value()) * (1.0 - distrust) }
+        let shrinkage = (1.0 - law.materiality.value()) / (1.0 - stakes.min(MAX_STRAINING_STAKES));
+        let strain = if shrinkage > 1.0 { law.prudence.0 * folkmoot_base::math::ln(shrinkage) } else { 0.0 };
+        InitialScrutiny { stakes, need: 1.0 / draws, doubt: 1.0 - (1.0 - law.suspicion.value()) * (1.0 - distrust), strain }
     }
 
     /// Diverted share of the money at hand on the day on which a proposal came.

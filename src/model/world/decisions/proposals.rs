@@ -23,6 +23,8 @@ columns! {
         size: f64,
         /// Share of the money at hand that it asks for, 0 to 1.
         stakes: f64,
+        /// What readers hold against it for the little money that it leaves, units of merit.
+        strain: f64,
         /// Attention that reading it takes, items: less, the more is at stake.
         need: f64,
         /// Probability that readers give to its being dishonest, before they have read it.

@@ -192,7 +192,7 @@ impl World<'_> {
         let hollow = if diverted > Money(0) { diverted.major() / idea.cost.major() } else { 0.0 };
         let (merit, loss) = (idea.merit * (1.0 - hollow), scenario.value.diversion_loss.0 * hollow);
         let worth = if diverted > Money(0) { -loss.max(f64::MIN_POSITIVE) } else { merit + course_worth };
-        let InitialScrutiny { stakes, need, doubt } = self.initial_scrutiny(source, idea.cost, idea.proposer);
+        let InitialScrutiny { stakes, need, doubt, strain } = self.initial_scrutiny(source, idea.cost, idea.proposer);
         let obstructed = self.try_obstruct_proposal(idea.proposer);
 
         let table = &mut self.proposals;
@@ -203,6 +203,7 @@ impl World<'_> {
         table.cost.push(idea.cost);
         table.size.push(idea.size);
         table.stakes.push(stakes);
+        table.strain.push(strain);
         table.need.push(need);
         table.doubt.push(doubt);
         table.shared_error.push(idea.shared_error);
