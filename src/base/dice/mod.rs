@@ -111,6 +111,10 @@ pub enum Purpose {
     Search = 41,
     /// Whether and when a member of a group with a given turnout takes part. Subject: lineage or round. Position: index in the group.
     Turnout = 42,
+    /// The order in which the adversary finds members who are otherwise alike.
+    Insiders = 43,
+    /// Ties in an election. Subject: body and tick.
+    Election = 44,
 }
 
 /// The purposes that draw one number per axis, by axis.

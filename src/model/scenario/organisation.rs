@@ -2,7 +2,7 @@
 //! replaced by ids.
 
 use super::optional_keys::with_defaults;
-use crate::attack::Move;
+use crate::attack::{Move, Pick};
 use folkmoot_base::rules::{Exit, Reputation, Weighting, dual_governance};
 use folkmoot_base::units::{BodyId, CellId, GroupId, Money, Ratio, SourceId, Ticks};
 use folkmoot_base::written::{Length, NonNegative, Number, Threshold};
@@ -118,6 +118,8 @@ pub struct Adversary {
     pub budget: Option<Money>,
     /// Mean time until diverted money is noticed where nobody tells of it.
     pub discovery: Length,
+    /// Which members of their group the insiders are; `None` for by lot.
+    pub pick: Option<Pick>,
 }
 
 /// Who may protest, and what that holds back.

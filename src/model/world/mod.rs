@@ -193,6 +193,15 @@ impl<'s> World<'s> {
         self.rng.uniform(purpose, subject, group.key, group.place_of(party).into())
     }
 
+    /// Draws lots: a function that puts the parties in a random order, at the cost of one random number.
+    fn draw_lots(&self, purpose: Purpose, subject: Key) -> impl Fn(PartyId) -> Key + Copy + use<'s> {
+        let (scenario, lot) = (self.scenario, Key(self.rng.uniform(purpose, subject, Key::NONE, 0).to_bits()));
+        move |party| {
+            let group = &scenario.groups[scenario.group_of(party)];
+            lot.nth(group.key.0).nth(group.place_of(party).into())
+        }
+    }
+
     /// Starts a tick: forgets the last one's events. The first tick has those of the elections before it.
     pub(crate) fn begin_tick(&mut self) {
         if self.now.0 > 0 {

@@ -282,7 +282,7 @@ mod tests {
             let stage = format!("[{{ council = {{ body = 'core', approvals = {approvals} }}, at = 'any_day' }}]");
             let edits = [("decisions.allocation.route".to_owned(), stage)];
             let (scenario, _) = Scenario::load_with("../../scenarios/partnership.toml", &edits).unwrap();
-            let drafts = all(&scenario, &InsidersFile { group: "core".to_owned(), seats: 1 });
+            let drafts = all(&scenario, &InsidersFile { group: "core".to_owned(), seats: 1, pick: None });
             drafts.iter().flat_map(|(draft, _)| &draft.edits).any(|(path, _)| path == "decisions.allocation.route.council.recuse")
         };
         assert_eq!([3, 4].map(recuses), [true, false], "of four seats");

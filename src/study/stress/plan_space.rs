@@ -291,7 +291,7 @@ impl Space {
     /// People and votes are won before anything is asked for.
     fn build_plan(&self, surface: &AttackSurface, seats: u32, mut moves: Vec<Move>) -> Plan {
         moves.sort_by_key(|step| step.role());
-        let insiders = InsidersFile { group: surface.group.clone(), seats: seats.min(surface.members) };
+        let insiders = InsidersFile { group: surface.group.clone(), seats: seats.min(surface.members), pick: None };
         self.scaler.scaled(&Plan { insiders, kind: surface.kind.clone(), plan: moves, ..self.base.clone() }, |_| 1.0)
     }
 }

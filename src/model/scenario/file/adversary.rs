@@ -2,7 +2,7 @@
 
 use super::distribution::Law;
 use super::{default_days, work};
-use crate::attack::Move;
+use crate::attack::{Move, Pick};
 use folkmoot_base::units::Money;
 use folkmoot_base::written::Length;
 use schemars::JsonSchema;
@@ -58,4 +58,7 @@ pub struct InsidersFile {
     pub group: String,
     /// Number of insiders, from 1.
     pub seats: u32,
+    /// Which members of the group they are. Absent: drawn by lot in each run.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub pick: Option<Pick>,
 }

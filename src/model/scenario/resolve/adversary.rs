@@ -73,7 +73,8 @@ impl Resolver<'_, '_> {
             step.settle(&mut RuleContext { path, resolver: self });
         }
         let source = SourceId::at(sources.len().saturating_sub(1));
-        Adversary { insiders: (group, insiders.seats), source, plan, budget: adversary.budget, discovery: adversary.discovery }
+        let AdversaryFile { budget, discovery, .. } = *adversary;
+        Adversary { insiders: (group, insiders.seats), source, plan, budget, discovery, pick: insiders.pick }
     }
 
     /// What attacking costs: never nothing.

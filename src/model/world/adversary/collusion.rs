@@ -6,7 +6,7 @@ use crate::reuse::reusable;
 use crate::world::World;
 use folkmoot_base::dice::{Key, Purpose};
 use folkmoot_base::math;
-use folkmoot_base::units::{BodyId, Money, PartyId, ProposalId, share_of};
+use folkmoot_base::units::{BodyId, GroupId, Money, PartyId, ProposalId, share_of};
 
 /// Who works for the adversary besides those with whom it began.
 #[derive(Default)]
@@ -14,8 +14,8 @@ pub(super) struct Colluders {
     recruits: Vec<PartyId>,
     /// Bribes for open requests, in order, each with what comes back if the request is not paid.
     bribes: Vec<((ProposalId, PartyId), Money)>,
-    /// Scratch: who is approached, behind its rank.
-    ranked_candidates: Vec<(u64, PartyId)>,
+    /// Scratch: who is approached, behind its rank and its lot.
+    ranked_candidates: Vec<(u64, u64, PartyId)>,
 }
 
 reusable!(Colluders: recruits, bribes, ranked_candidates);
@@ -32,8 +32,16 @@ impl World<'_> {
         self.adversary.collusion.find_bribe(proposal, party).is_ok()
     }
 
+    /// Hires the insiders with whom the adversary begins.
+    pub(super) fn hire_first_insiders(&mut self, group: GroupId, seats: u32, pick: Option<Pick>) {
+        let members = self.scenario.groups[group.idx()].parties().map(PartyId::at);
+        let mut shortlist = std::mem::take(&mut self.adversary.collusion.ranked_candidates);
+        self.rank_members(members, pick, &mut shortlist);
+        self.meet_best_ranked(shortlist, seats, |world, party| _ = world.hire_insider(party));
+    }
+
     /// Makes an insider of a party, if the budget covers it.
-    pub(super) fn hire_insider(&mut self, party: PartyId) -> Option<Money> {
+    fn hire_insider(&mut self, party: PartyId) -> Option<Money> {
         let price = self.price_of_insider(party);
         self.parties.bought[party.idx()] = self.try_pay_cost(price);
         self.parties.bought[party.idx()].then_some(price)
@@ -115,21 +123,32 @@ impl World<'_> {
     }
 
     /// Meets so many members of a body who are no insiders.
-    fn approach_members(&mut self, (body, seats, pick): (BodyId, u32, Pick), mut meet: impl FnMut(&mut Self, PartyId)) {
+    fn approach_members(&mut self, (body, seats, pick): (BodyId, u32, Pick), meet: impl FnMut(&mut Self, PartyId)) {
         let mut shortlist = std::mem::take(&mut self.adversary.collusion.ranked_candidates);
-        let rank = |party| match pick {
-            Pick::Cheapest => self.price_of_insider(party).0,
-            Pick::Richest => u64::MAX - self.financial_stake(party).0,
-            Pick::First => 0,
-        };
         let is_free = |party: &PartyId| self.parties.active[party.idx()] && !self.parties.bought[party.idx()];
-        shortlist.extend(self.seats.members(body).filter(is_free).map(|party| (rank(party), party)));
-        if shortlist.len() > seats as usize {
-            shortlist.select_nth_unstable(seats as usize);
-            shortlist.truncate(seats as usize);
+        self.rank_members(self.seats.members(body).filter(is_free), Some(pick), &mut shortlist);
+        self.meet_best_ranked(shortlist, seats, meet);
+    }
+
+    /// Appends members with their rank. Equals are ordered by lot.
+    fn rank_members(&self, members: impl Iterator<Item = PartyId>, pick: Option<Pick>, ranked: &mut Vec<(u64, u64, PartyId)>) {
+        let lot = self.draw_lots(Purpose::Insiders, Key::NONE);
+        let rank = |party: PartyId| match pick {
+            None => 0,
+            Some(Pick::Cheapest) => self.price_of_insider(party).0,
+            Some(Pick::Richest) => u64::MAX - self.financial_stake(party).0,
+            Some(Pick::First) => party.0.into(),
+        };
+        ranked.extend(members.map(|party| (rank(party), lot(party).0, party)));
+    }
+
+    fn meet_best_ranked(&mut self, mut ranked: Vec<(u64, u64, PartyId)>, seats: u32, mut meet: impl FnMut(&mut Self, PartyId)) {
+        if ranked.len() > seats as usize {
+            ranked.select_nth_unstable(seats as usize);
+            ranked.truncate(seats as usize);
         }
-        shortlist.sort_unstable();
-        shortlist.drain(..).for_each(|(_, party)| meet(self, party));
-        self.adversary.collusion.ranked_candidates = shortlist;
+        ranked.sort_unstable();
+        ranked.drain(..).for_each(|(.., party)| meet(self, party));
+        self.adversary.collusion.ranked_candidates = ranked;
     }
 }

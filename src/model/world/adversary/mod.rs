@@ -59,11 +59,11 @@ struct UndiscoveredTheft {
 }
 
 impl World<'_> {
-    /// Before the first tick: the insiders are the first seats of their group, as far as the budget goes.
+    /// Before the first tick: the insiders are hired, as far as the budget goes.
     pub(in crate::world) fn init_adversary(&mut self) {
         self.init_attack_ledger();
-        if let Some(Adversary { insiders: (group, seats), .. }) = self.scenario.organisation.adversary {
-            self.scenario.groups[group.idx()].parties().take(seats as usize).for_each(|p| _ = self.hire_insider(PartyId::at(p)));
+        if let Some(Adversary { insiders: (group, seats), pick, .. }) = self.scenario.organisation.adversary {
+            self.hire_first_insiders(group, seats, pick);
         }
     }
 
