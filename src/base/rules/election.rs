@@ -40,8 +40,8 @@ fn thirty_days<T: From<Length>>() -> T {
 #[serde(deny_unknown_fields, bound(deserialize = "B: Deserialize<'de>, T: Deserialize<'de> + From<Length>"))]
 #[schemars(rename = "ElectedFile", bound = "B: JsonSchema + Serialize, T: JsonSchema + Serialize + From<Length>")]
 pub struct Election<B = BodyId, T = Ticks> {
-    /// The electing body, with one vote per member. All its members vote, for the candidates closest to their own preferred
-    /// position.
+    /// The electing body, with one vote per member. All its members vote, for the other candidates closest to their own
+    /// preferred position, and avoid those whom they distrust.
     pub by: B,
     /// Seats to be filled, from 1.
     pub seats: u32,
@@ -94,7 +94,7 @@ impl Election {
         let (seats, votes) = (counted(self.seats, "seat"), counted(self.votes_each(), "candidate"));
         Prose::of(format!("they are the candidates for {seats}, filled every {} by a vote of {electors}", time(self.term)))
             .and(format!("each elector votes for {votes}"))
-            .and("the most votes win; a tie goes to whoever is listed first")
+            .and("the most votes win; a tie is decided by lot")
             .and_any(self.terms.map(|most| format!("nobody serves more than {} in a row", counted(most, "term"))))
             .then(self.recall.map(recall))
     }
@@ -105,9 +105,14 @@ impl Election {
 ///
 /// * `votes`: by candidate; `order`: filled with those who are elected, at most `seats`.
 pub fn elect(votes: &[u64], seats: u32, order: &mut Vec<usize>) {
+    elect_with_lots(votes, |_| 0, seats, order);
+}
+
+/// Seats candidates as [`elect`] does, but a tie goes to the candidate with the smaller lot.
+pub fn elect_with_lots(votes: &[u64], lot: impl Fn(usize) -> u64, seats: u32, order: &mut Vec<usize>) {
     order.clear();
     order.extend((0..votes.len()).filter(|candidate| votes[*candidate] > 0));
-    order.sort_unstable_by_key(|candidate| (std::cmp::Reverse(votes[*candidate]), *candidate));
+    order.sort_unstable_by_key(|candidate| (std::cmp::Reverse(votes[*candidate]), lot(*candidate), *candidate));
     order.truncate(seats as usize);
 }
 

@@ -319,9 +319,11 @@ pub struct Kind {
 }
 
 impl Kind {
-    /// The body through which a group asks for it: the first of its own that may, or else the first; `None` if it sits in none.
+    /// The body through which a group asks for it: the first of its own that may, preferring one without elections, or else
+    /// the first; `None` if it sits in none.
     pub fn asked_through(&self, bodies: &[Body], group: GroupId) -> Option<BodyId> {
         let mut own = (0..bodies.len()).map(BodyId::at).filter(|body| bodies[body.idx()].groups.contains(&group));
-        own.clone().find(|body| self.admission.is_open_to(*body)).or_else(|| own.next())
+        let open = own.clone().filter(|body| self.admission.is_open_to(*body));
+        open.min_by_key(|body| bodies[body.idx()].elected.is_some()).or_else(|| own.next())
     }
 }

@@ -23,6 +23,7 @@ mod attention;
 mod build;
 mod columns;
 mod decisions;
+mod election_view;
 mod invariants;
 mod members;
 mod money;

@@ -16,7 +16,7 @@ use folkmoot_base::units::{BodyId, GroupId, PartyId, Point, SourceId, distance_s
 /// The world as agents see it.
 #[derive(Clone, Copy)]
 pub struct View<'w> {
-    world: &'w World<'w>,
+    pub(super) world: &'w World<'w>,
 }
 
 /// What reading a proposal tells a party about its worth. All in units of merit.
@@ -306,31 +306,6 @@ impl<'w> View<'w> {
     /// How many proposals of a source were stopped and how many accepted, for a proposer who learns from that.
     pub fn acceptance_met(&self, source: SourceId) -> Option<(u32, u32)> {
         self.world.scenario.sources[source.idx()].anticipates.then(|| self.world.arrivals[source.idx()].met())
-    }
-
-    /// Number of chairs of an elected body, held or not.
-    pub fn n_chairs(&self, body: BodyId) -> usize {
-        self.world.seats.n_seats(body) as usize
-    }
-
-    /// Votes that each elector of a body has.
-    pub fn votes_each(&self, body: BodyId) -> u32 {
-        self.world.scenario.bodies[body.idx()].elected.as_ref().map_or(0, |elected| elected.votes_each())
-    }
-
-    /// Those who elect a body.
-    pub fn electors(&self, body: BodyId) -> impl Iterator<Item = PartyId> + 'w {
-        let by = self.world.scenario.bodies[body.idx()].elected.as_ref().map_or(body, |elected| elected.by);
-        self.members(by)
-    }
-
-    /// Those who stand for a seat in a body, each with its chair.
-    pub fn candidates(&self, body: BodyId) -> impl Iterator<Item = (usize, PartyId)> + 'w {
-        let world = self.world;
-        let elected = world.scenario.bodies[body.idx()].elected.as_ref();
-        let stands =
-            move |(seat, party): &(usize, PartyId)| elected.is_some_and(|rule| world.may_be_candidate(rule, body, *seat, *party));
-        world.seats.chairs(body).enumerate().filter(stands)
     }
 
     /// The members of a body that are there.

@@ -168,7 +168,7 @@ impl World<'_> {
         }
         let is_insider = |party: &PartyId| self.parties.bought[party.idx()] && self.parties.active[party.idx()];
         let may_ask = |party: &PartyId| self.can_admit(source.kind, *party) && !self.is_barred(source.kind, *party);
-        let able = self.seats.chairs(source.body).filter(is_insider).filter(may_ask);
+        let able = self.seats.members(source.body).filter(is_insider).filter(may_ask);
         let distrust = |party: PartyId| if takes_turns { self.parties.distrust[party.idx()] } else { 0.0 };
         let willing = able.filter_map(|party| Some((self.adversary.track_records.rejections(party)?, distrust(party), party)));
         willing.min_by(|one, other| one.0.cmp(&other.0).then(one.1.total_cmp(&other.1))).map(|(.., party)| party)

@@ -5,6 +5,7 @@ use crate::reuse::{ReusableBuffer, take_each};
 use crate::scenario::Scenario;
 use crate::world::World;
 use crate::world::decisions::slot::Slot;
+use folkmoot_base::dice::{Key, Purpose};
 use folkmoot_base::rules::election::{self, Election};
 use folkmoot_base::units::{BodyId, PartyId, Tick};
 
@@ -51,16 +52,21 @@ impl<'s> World<'s> {
         self.parties.active[party.idx()] && !self.elected_seats.is_barred[body.idx()][seat] && elected.may_stand(served)
     }
 
+    /// The lots that break ties in today's election of a body.
+    pub(in crate::world) fn election_lots(&self, body: BodyId) -> impl Fn(PartyId) -> Key + Copy + use<'s> {
+        self.draw_lots(Purpose::Election, self.scenario.bodies[body.idx()].key.nth(self.now.0.into()))
+    }
+
     /// Those with the most votes take their seats until the next election.
     ///
     /// * `votes`: by chair of the body.
     pub(crate) fn seat_winners(&mut self, body: BodyId, votes: &[u64]) {
         let elected = self.scenario.bodies[body.idx()].elected.as_ref().expect("only elected bodies elect");
+        let lot = self.election_lots(body);
         let World { elected_seats, seats, parties, events, now, .. } = self;
-        election::elect(votes, elected.seats, &mut elected_seats.winning_seats);
+        election::elect_with_lots(votes, |seat| lot(seats.chair(body, seat)).0, elected.seats, &mut elected_seats.winning_seats);
         seats.fill_elected_seats(body, &elected_seats.winning_seats);
-        let elected_to = |seat: &usize| seats.chairs(body).nth(*seat).expect("a chair has somebody to sit on it");
-        events.extend(elected_seats.winning_seats.iter().map(|seat| Event::Elected(elected_to(seat), body)));
+        events.extend(elected_seats.winning_seats.iter().map(|seat| Event::Elected(seats.chair(body, *seat), body)));
         for (seat, served) in elected_seats.consecutive_terms[body.idx()].iter_mut().enumerate() {
             *served = if elected_seats.winning_seats.contains(&seat) { *served + 1 } else { 0 };
         }

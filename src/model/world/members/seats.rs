@@ -57,6 +57,12 @@ impl Seats {
         self.runs(body).iter().flat_map(SeatRun::parties).map(PartyId::at)
     }
 
+    /// The party whose chair this is.
+    pub(in crate::world) fn chair(&self, body: BodyId, seat: usize) -> PartyId {
+        let run = self.runs(body).iter().rfind(|run| run.seat as usize <= seat).expect("the first run begins with seat 0");
+        PartyId::at(run.first.idx() + seat - run.seat as usize)
+    }
+
     /// Whether a seat is held: all are, but for elected bodies.
     pub fn is_held(&self, body: BodyId, seat: u32) -> bool {
         self.is_vacant.get(body.idx()).is_none_or(|vacant| vacant.get(seat as usize) != Some(&true))

@@ -1,0 +1,50 @@
+//! What electors see of an election.
+
+use super::View;
+use folkmoot_base::units::{BodyId, PartyId};
+
+impl<'w> View<'w> {
+    /// Number of chairs of an elected body, held or not.
+    pub fn n_chairs(&self, body: BodyId) -> usize {
+        self.world.seats.n_seats(body) as usize
+    }
+
+    /// Votes that each elector of a body has.
+    pub fn votes_each(&self, body: BodyId) -> u32 {
+        self.world.scenario.bodies[body.idx()].elected.as_ref().map_or(0, |elected| elected.votes_each())
+    }
+
+    /// Those who elect a body.
+    pub fn electors(&self, body: BodyId) -> impl Iterator<Item = PartyId> + 'w {
+        let by = self.world.scenario.bodies[body.idx()].elected.as_ref().map_or(body, |elected| elected.by);
+        self.members(by)
+    }
+
+    /// Those who stand for a seat in a body, each with its chair.
+    pub fn candidates(&self, body: BodyId) -> impl Iterator<Item = (usize, PartyId)> + 'w {
+        let world = self.world;
+        let elected = world.scenario.bodies[body.idx()].elected.as_ref();
+        let stands =
+            move |(seat, party): &(usize, PartyId)| elected.is_some_and(|rule| world.may_be_candidate(rule, body, *seat, *party));
+        world.seats.chairs(body).enumerate().filter(stands)
+    }
+
+    /// How much electors distrust a candidate, 0 to 1. A discovered theft is not forgotten.
+    pub(crate) fn distrust_of(&self, candidate: PartyId) -> f64 {
+        let world = self.world;
+        let reaction = world.scenario.organisation.vigilance.reaction.0.min(1.0);
+        world.parties.distrust[candidate.idx()].max(if world.adversary.is_exposed(candidate) { reaction } else { 0.0 })
+    }
+
+    /// Whether an elector and a candidate are both insiders, and the candidate has not been exposed.
+    pub(crate) fn is_accomplice(&self, elector: PartyId, candidate: PartyId) -> bool {
+        let bought = &self.world.parties.bought;
+        bought[elector.idx()] && bought[candidate.idx()] && !self.world.adversary.is_exposed(candidate)
+    }
+
+    /// The lot by which an elector chooses among candidates whom it likes equally. Insiders share theirs.
+    pub(crate) fn tie_breaker(&self, body: BodyId) -> impl Fn(PartyId, PartyId) -> u64 + 'w {
+        let (view, lot) = (*self, self.world.election_lots(body));
+        move |elector, candidate| lot(candidate).nth(if view.is_accomplice(elector, candidate) { 0 } else { lot(elector).0 }).0
+    }
+}
