@@ -96,7 +96,9 @@ impl<'s> Simulation<'s> {
         self.hold_recall_votes();
         self.hold_elections();
         self.world.pay_in_due_tranches();
+        self.world.receive_due_income();
         self.world.refill_budgets();
+        self.world.top_up_wallets();
         self.world.update_funder_influence();
         self.world.decay_reputation();
         self.world.step_protest();

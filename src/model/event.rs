@@ -2,6 +2,7 @@
 //!
 //! Append only. An event says what happened, never what it means: a metric decides that.
 
+use crate::scenario::SpendingControl;
 use folkmoot_base::rules::choice::Mark;
 use folkmoot_base::rules::dual_governance::machine::State;
 use folkmoot_base::rules::optimistic::Ground;
@@ -158,4 +159,6 @@ pub enum Event {
     Locked(SourceId, StageId),
     /// A locked stage can pass proposals again.
     Unlocked(SourceId, StageId),
+    /// A control on spending keeps it from being paid.
+    OverLimit(ProposalId, SpendingControl),
 }

@@ -14,7 +14,8 @@ pub struct Lookout {
     pub clock: Clock,
     /// Money not promised to anything.
     pub free: Money,
-    /// The most that one request could be paid: the free money, or the budget of the insiders' cell if that is more.
+    /// The most that one request could be paid: the free money above the reserve, or the budget of the insiders' cell if that
+    /// is more; with a wallet, what that holds.
     pub within_reach: Money,
     /// Money ever paid in.
     pub paid_in: Money,
@@ -94,6 +95,12 @@ impl Request {
     /// One of this cost, of which a share would be diverted.
     pub(super) fn with_cost(cost: Money, hollow: Ratio) -> Request {
         Request { cost, diverted: Money(hollow.floor_of(cost.0)), takes_turns: false, needs_away: None }
+    }
+
+    /// The same share diverted of a cost that is no higher; `None` if nothing is left to divert.
+    pub(crate) fn cut_to(self, cost: Money) -> Option<Request> {
+        let diverted = Money(Ratio::new(cost.0, self.cost.0)?.floor_of(self.diverted.0));
+        (diverted > Money(0)).then_some(Request { cost, diverted, ..self })
     }
 
     /// One that is large enough to divert this much.

@@ -26,7 +26,7 @@ pub const METRICS: &[Metric] = &[
         name: "money paid in",
         unit: Unit::Money,
         better: Better::Neither,
-        definition: "Money that funders have paid in so far.",
+        definition: "Money paid in so far by funders and as regular income.",
         value: Value::SoFar(|r| treasury_amount(r, Treasury::paid_in)),
         ..METRIC_DEFAULTS
     },
@@ -35,7 +35,7 @@ pub const METRICS: &[Metric] = &[
         name: "uncommitted money",
         unit: Unit::Money,
         better: Better::Neither,
-        definition: "Money not committed to any work, in the common pool and in the cells' budgets.",
+        definition: "Money not committed to any work, in the common pool, the cells' budgets and wallets.",
         value: Value::SoFar(|r| treasury_amount(r, Treasury::at_hand)),
         ..METRIC_DEFAULTS
     },

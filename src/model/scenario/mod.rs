@@ -21,6 +21,7 @@ mod register;
 pub mod report;
 mod resolve;
 pub(crate) mod result_tables;
+mod spending;
 mod syntax;
 
 mod organisation;
@@ -47,6 +48,8 @@ pub use resolve::rounded_down;
 pub use resource_demand::{Demand, MOST_MEMORY, MOST_RUNS, MOST_TICKS};
 pub use schema::json_schema;
 pub use set::{NONE, UNCHANGED};
+pub(crate) use spending::approver_after;
+pub use spending::{Income, Limit, SpendingControl, TreasuryPolicy, Wallet};
 use syntax::{document, later_keys, read, retired, set, write};
 pub use timing::Timing;
 pub use variations::{Knob, NO_RUN_READS, knobs, places};
@@ -226,6 +229,10 @@ pub struct Body {
     pub drawn: Option<u32>,
     /// Who of its members hold their seats by election; `None` if all of them do without.
     pub elected: Option<Election>,
+    /// The most that it may approve; `None` for no limit.
+    pub limit: Option<Limit>,
+    /// All that its members can spend; `None` if they draw on the common pool.
+    pub wallet: Option<Wallet>,
 }
 
 impl Body {
@@ -264,6 +271,8 @@ pub struct Cell {
     pub pull_back: f64,
     /// Money that the cell decides on alone; `None` for none.
     pub budget: Option<Budget>,
+    /// The most that its work may cost; `None` for no limit.
+    pub limit: Option<Limit>,
 }
 
 /// A stream of proposals.
@@ -293,6 +302,8 @@ pub struct Source {
     pub anticipates: bool,
     /// The body that loses a member by what is carried out.
     pub expels: Option<BodyId>,
+    /// The body into whose wallet the money goes.
+    pub refills: Option<BodyId>,
 }
 
 impl Source {
@@ -316,6 +327,10 @@ pub struct Kind {
     pub admission: Admission,
     /// Whether money can be paid by it.
     pub moves_money: bool,
+    /// The most that can be paid by it; `None` for no limit.
+    pub limit: Option<Limit>,
+    /// Whether it can spend the reserve.
+    pub uses_reserve: bool,
 }
 
 impl Kind {

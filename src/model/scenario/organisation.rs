@@ -175,4 +175,6 @@ pub struct Organisation {
     pub captured: CaptureConditions,
     /// Split of power among groups that is fair; empty for equal shares.
     pub fair: Vec<f64>,
+    /// The reserve and regular income.
+    pub treasury: super::TreasuryPolicy,
 }

@@ -81,6 +81,7 @@ fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static st
             let kind = &scenario.kinds[scenario.sources[source.idx()].kind.idx()];
             vec![("kind", json!(kind.name)), ("stage", json!(kind.route[stage.idx()].name))]
         }
+        Event::OverLimit(_, control) => vec![("control", json!(names.spending_control(control)))],
         Event::Protest(state) => vec![("state", json!(words::protest(state)))],
         Event::Read(..)
         | Event::Revised(_)

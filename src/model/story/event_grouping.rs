@@ -126,6 +126,7 @@ fn member_and_proposal(event: &Event) -> (Option<PartyId>, Option<ProposalId>) {
         | Event::Escalated(p, _)
         | Event::Revised(p)
         | Event::Voided(p)
+        | Event::OverLimit(p, _)
         | Event::Decided(p, _)
         | Event::Completed(p, _)
         | Event::Diverted(p, _)

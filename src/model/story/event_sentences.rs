@@ -9,7 +9,7 @@ use super::stage_outcome;
 use super::stage_tally::Tally;
 use super::words::{self, after, count, counted, few};
 use crate::event::{Ballot, Event, Outcome};
-use crate::scenario::Pays;
+use crate::scenario::{Pays, SpendingControl};
 use crate::world::World;
 use folkmoot_base::rules::{Asks, Stage};
 use folkmoot_base::units::{GroupId, Money, PartyId, ProposalId, SourceId, StageId, Tick};
@@ -86,6 +86,8 @@ impl Scene<'_> {
             Event::Confessed(_) => format!("{who} expose{s} the adversary"),
             Event::Bribed(_, _, amount) => format!("{who} agree{s} to support it for {}", money(amount)),
             Event::Voided(_) => "it is void: its proposer has lost the right to propose".to_owned(),
+            Event::OverLimit(_, SpendingControl::Reserve) => "it would break into the reserve".to_owned(),
+            Event::OverLimit(_, control) => format!("it exceeds {}", self.names.spending_control(control)),
             Event::Locked(source, stage) => self.describe_lock(source, stage),
             Event::Unlocked(source, stage) => format!("{} is no longer locked", self.stage_name(source, stage)),
             Event::Captured(means) => format!("the organisation counts as captured: {}", words::means(means)),
@@ -125,6 +127,9 @@ impl Scene<'_> {
         };
         let what = match source.pays {
             Pays::Work(_) | Pays::AtOnce => format!("asks for {}", self.names.fmt_money(table.cost()[at])),
+            Pays::Budgets if source.refills.is_some() => {
+                format!("asks to refill a wallet with {}", self.names.fmt_money(table.cost()[at]))
+            }
             Pays::Budgets => format!("asks for budgets of {}", self.names.fmt_money(table.cost()[at])),
             Pays::Nothing => "makes a proposal".to_owned(),
         };
@@ -196,7 +201,10 @@ impl Scene<'_> {
         match outcome {
             Outcome::Executed => match self.names.source(self.world, p).pays {
                 Pays::Work(_) => format!("it is accepted {after} and waits for its cell"),
-                Pays::Budgets => format!("it is accepted {after} and fills the cells' budgets"),
+                Pays::Budgets => match self.names.source(self.world, p).refills {
+                    Some(body) => format!("it is accepted {after} and refills the wallet of {}", self.names.body(body)),
+                    None => format!("it is accepted {after} and fills the cells' budgets"),
+                },
                 Pays::AtOnce | Pays::Nothing => format!("it is carried out {after}"),
             },
             Outcome::Unfunded => format!("it is accepted {after}, but there is no money for it"),

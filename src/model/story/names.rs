@@ -3,7 +3,7 @@
 //! A proposal is called by its source and which of the source's ideas it is, from 1: `gardens-7` is the seventh idea of `gardens`
 //! under every rule set, whatever was kept back and whatever else was submitted.
 
-use crate::scenario::{Body, Group, Scenario, Source};
+use crate::scenario::{Body, Group, Scenario, Source, SpendingControl};
 use crate::world::World;
 use folkmoot_base::format;
 use folkmoot_base::rules::route::Stage;
@@ -55,6 +55,17 @@ impl<'s> Names<'s> {
     /// A body.
     pub fn body(&self, body: BodyId) -> &'s str {
         &self.scenario.bodies[body.idx()].name
+    }
+
+    /// A control on spending.
+    pub(super) fn spending_control(&self, control: SpendingControl) -> String {
+        match control {
+            SpendingControl::Kind(kind) => format!("the limit for {} decisions", self.scenario.kinds[kind.idx()].name),
+            SpendingControl::Cell(cell) => format!("the limit of cell {}", self.scenario.cells[cell.idx()].name),
+            SpendingControl::Body(body) => format!("the limit of {}", self.body(body)),
+            SpendingControl::Wallet(body) => format!("the wallet of {}", self.body(body)),
+            SpendingControl::Reserve => "the reserve".to_owned(),
+        }
     }
 
     /// The source of a proposal.

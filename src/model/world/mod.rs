@@ -46,7 +46,7 @@ pub use view::{Crowd, Evidence, Matter, Sight, View};
 pub use work::cells::Team;
 
 use crate::event::Event;
-use crate::scenario::Scenario;
+use crate::scenario::{Length, Scenario, Source};
 use folkmoot_base::dice::{Dice, Key, Purpose};
 use folkmoot_base::units::{KindId, PartyId, Point, ProposalId, Tick};
 
@@ -90,6 +90,7 @@ pub struct World<'s> {
 
     // Money, work, and where they lead.
     treasury: money::treasury::Treasury,
+    period_totals: money::limits::PeriodTotals,
     stakes: money::stakes::Stakes,
     teams: Vec<work::cells::Team>,
     position: work::position::Position,
@@ -155,7 +156,17 @@ impl<'s> World<'s> {
 
     /// The kind of decision that a proposal asks for.
     pub fn kind_of(&self, proposal: ProposalId) -> KindId {
-        self.scenario.sources[self.proposals.source[proposal.idx()].idx()].kind
+        self.source_of(proposal).kind
+    }
+
+    /// The stream that a proposal came from.
+    fn source_of(&self, proposal: ProposalId) -> &'s Source {
+        &self.scenario.sources[self.proposals.source[proposal.idx()].idx()]
+    }
+
+    /// Whether something that recurs from the start at this interval is due today.
+    fn is_due(&self, every: Length) -> bool {
+        self.now.0.is_multiple_of(every.ticks(self.scenario.clock).0.max(1))
     }
 
     /// Proposals in their route.

@@ -106,6 +106,9 @@ pub struct ScenarioFile {
     /// Time cost of governance, in hours.
     #[serde(default)]
     pub hours: Hours,
+    /// A reserve and regular income. Absent: neither.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub treasury: Option<super::TreasuryPolicy>,
     /// The right to leave and withdraw money. Absent: a departing member resigns after 30 days and takes nothing.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub exit: Option<Exit<Length>>,

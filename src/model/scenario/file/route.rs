@@ -1,5 +1,6 @@
 //! File format of the route of a kind of decision, stage by stage.
 
+use crate::scenario::Limit;
 use folkmoot_base::rules::{self, Resolve};
 use folkmoot_base::units::{Money, Weight};
 use folkmoot_base::written::Length;
@@ -30,6 +31,13 @@ pub struct DecisionFile {
     /// Whether this kind of decision can pay out money; if `false`, nothing can be stolen through it. Absent: it can.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub moves_money: Option<bool>,
+    /// The most that this kind of decision can pay. A proposal above `request` is rejected when it is submitted; one that would
+    /// exceed `amount` is not paid. Absent: no limit.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub limit: Option<Limit>,
+    /// Whether this kind of decision can spend the treasury's `reserve`. Default: false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub uses_reserve: bool,
     /// The stages of this kind of decision. A proposal goes through every stage that applies to it, in order, and is accepted
     /// once it has passed them all.
     pub route: Vec<StageFile>,

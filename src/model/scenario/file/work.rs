@@ -4,7 +4,7 @@ use super::distribution::Law;
 use super::people::Traits;
 use super::{ByName, default_percent};
 use crate::scenario::optional_keys::with_defaults;
-use crate::scenario::{BodyKind, Budget, Distribution, Pays, archetype::Archetype};
+use crate::scenario::{BodyKind, Budget, Distribution, Limit, Pays, Wallet, archetype::Archetype};
 use folkmoot_base::rules::Federation;
 use folkmoot_base::rules::election::Election;
 use folkmoot_base::units::{Ratio, Ticks};
@@ -31,6 +31,13 @@ pub struct BodyFile {
     /// Elections that determine which of the body's members hold a seat. Absent: all members hold one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub elected: Option<Election<String, Length>>,
+    /// The most that the body may approve. It applies unless another body votes on the proposal or consents to it later; a
+    /// proposal above it is not paid. Absent: no limit.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub limit: Option<Limit>,
+    /// All the money that the body's own proposals can spend. Absent: they draw on the common pool.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub wallet: Option<Wallet>,
 }
 
 /// A panel drawn from the body's members for each proposal, each member with equal probability.
@@ -92,9 +99,16 @@ pub struct CellFile {
     /// Default: 15%, assumed.
     #[serde(default = "default_percent::<15>")]
     pub pull_back: Ratio,
-    /// Money that the cell may spend on its own authority. Absent: none.
+    /// Money set aside for proposals that the cell decides alone. It is no limit: what it cannot cover is paid from the common
+    /// pool. Absent: none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub budget: Option<Budget>,
+    /// The most that the cell's work may cost, whoever approves it. Absent: no limit.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub limit: Option<Limit>,
+    /// All the money that the cell's work can spend. Absent: it draws on the common pool.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub wallet: Option<Wallet>,
     /// Factors that change the cell's motivation.
     #[serde(default)]
     pub motivation: Motivation,
@@ -160,6 +174,9 @@ pub struct ProposalsFile {
     /// guild kick). Absent: nobody is expelled.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub expels: Option<String>,
+    /// Body or cell into whose `wallet` the cost of each accepted proposal is moved from the common pool. Absent: none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub refills: Option<String>,
 }
 
 with_defaults! {

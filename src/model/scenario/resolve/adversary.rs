@@ -42,6 +42,7 @@ impl Resolver<'_, '_> {
             selective: false,
             anticipates: false,
             expels: None,
+            refills: None,
         })
     }
 

@@ -18,11 +18,18 @@ impl Resolver<'_, '_> {
             let federation = body.federation.as_ref().map(|federation| self.resolve_federation(name, federation, &made.groups));
             let drawn = body.drawn.as_ref().map(|drawn| self.resolve_panel_size(name, drawn, body));
             let elected = body.elected.as_ref().map(|elected| self.resolve_election(name, elected));
-            bodies.push(Body { federation, drawn, elected, ..made });
+            let limit = self.resolve_limit(&format!("bodies.{name}.limit"), body.limit);
+            let wallet = self.resolve_wallet(&format!("bodies.{name}.wallet"), body.wallet);
+            bodies.push(Body { federation, drawn, elected, limit, wallet, ..made });
         }
         for (name, cell) in &file.cells.0 {
             let meets = self.resolve_meetings(&format!("cells.{name}.meets"), cell.meets.as_ref());
-            bodies.push(self.resolve_body(name, BodyKind::Cell, meets));
+            let wallet = self.resolve_wallet(&format!("cells.{name}.wallet"), cell.wallet);
+            if wallet.is_some() && cell.budget.is_some() {
+                let hint = "remove `budget`: the wallet pays for all of the cell's work";
+                self.error_hint(&format!("cells.{name}.budget"), "expected a `wallet` or a `budget`, found both", hint);
+            }
+            bodies.push(Body { wallet, ..self.resolve_body(name, BodyKind::Cell, meets) });
         }
         bodies
     }
@@ -35,7 +42,18 @@ impl Resolver<'_, '_> {
             let hint = format!("give a group `seats = [\"{name}\"]`, or remove the body");
             self.warn(&format!("bodies.{name}"), format!("body `{name}` has no seats"), hint);
         }
-        Body { name: name.to_owned(), key: Key::of(name), kind, groups, meets, federation: None, drawn: None, elected: None }
+        Body {
+            name: name.to_owned(),
+            key: Key::of(name),
+            kind,
+            groups,
+            meets,
+            federation: None,
+            drawn: None,
+            elected: None,
+            limit: None,
+            wallet: None,
+        }
     }
 
     fn resolve_federation(&mut self, body: &str, federation: &Federation<ByName<Ratio>>, groups: &[GroupId]) -> Federation {

@@ -21,6 +21,7 @@ mod reference_cost;
 mod rounded_shares;
 mod routes;
 mod size_limit;
+mod spending;
 mod stage;
 mod weight;
 mod weight_precision;
@@ -97,6 +98,7 @@ impl Resolver<'_, '_> {
         self.precision = self.choose_weight_precision();
         let groups = self.resolve_groups();
         let bodies = self.resolve_bodies();
+        self.check_pool_exists(&groups, &bodies);
         let cells = self.resolve_cells();
         let kinds = self.resolve_decision_kinds(&bodies, &groups);
         self.check_unused_trust(&groups, &kinds);

@@ -30,6 +30,7 @@ impl Resolver<'_, '_> {
             leverage: file.leverage.clone(),
             adversary: file.adversary.as_ref().map(|adversary| self.resolve_adversary(adversary, groups, sources)),
             prices: self.resolve_attack_prices(),
+            treasury: self.resolve_treasury(),
             captured: file.captured,
             fair: self.resolve_fair_shares(groups.len()),
         }

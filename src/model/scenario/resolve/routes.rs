@@ -67,7 +67,14 @@ impl Resolver<'_, '_> {
             self.check_stages_reachable(&path, &route);
             self.check_route_terminates(&path, &route);
             let admission = self.resolve_admission(&format!("decisions.{name}"), kind);
-            kinds.push(Kind { name: name.clone(), route, admission, moves_money: kind.moves_money != Some(false) });
+            kinds.push(Kind {
+                name: name.clone(),
+                route,
+                admission,
+                moves_money: kind.moves_money != Some(false),
+                limit: self.resolve_limit(&format!("decisions.{name}.limit"), kind.limit),
+                uses_reserve: kind.uses_reserve,
+            });
         }
         kinds
     }

@@ -104,7 +104,7 @@ impl Resolver<'_, '_> {
 }
 
 /// Whether anybody in a group may have some of it.
-fn may_have_weight(group: &Group, measure: Measure) -> bool {
+pub(super) fn may_have_weight(group: &Group, measure: Measure) -> bool {
     let law = if measure == Measure::Tokens { group.tokens } else { group.pledge };
     let some = !matches!(law, Distribution::Fixed(each) if each <= 0.0);
     let own = |member: &crate::scenario::Member| match measure {

@@ -39,6 +39,7 @@ impl Resolver<'_, '_> {
             drift: cell.drift.0,
             pull_back: cell.pull_back.value(),
             budget: self.resolve_budget(&format!("{path}.budget"), cell.budget),
+            limit: self.resolve_limit(&format!("{path}.limit"), cell.limit),
         }
     }
 
@@ -69,7 +70,8 @@ impl Resolver<'_, '_> {
         let WorkFile { arrivals, size, kind, merit, risk, selective, anticipates } = work.clone();
         let pays = Pays::Work(CellId::at(i));
         let body = name.to_owned();
-        let stream = ProposalsFile { body, kind, pays, arrivals, size, merit, risk, selective, anticipates, expels: None };
+        let stream =
+            ProposalsFile { body, kind, pays, arrivals, size, merit, risk, selective, anticipates, expels: None, refills: None };
         self.resolve_stream(&format!("cells.{name}.work"), name, &stream)
     }
 
@@ -83,7 +85,8 @@ impl Resolver<'_, '_> {
             name: name.to_owned(),
             key: Key::of(name),
             kind: self.kind_id(&format!("{path}.kind"), &stream.kind),
-            pays: stream.pays,
+            pays: if stream.refills.is_some() { Pays::Budgets } else { stream.pays },
+            refills: self.resolve_refill(path, stream),
             body: self.body_id(&format!("{path}.body"), &stream.body),
             per_day: stream.arrivals.per_day(),
             cost: stream.size.0,

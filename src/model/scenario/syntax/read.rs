@@ -46,6 +46,7 @@ pub fn read(document: &Document) -> Result<(ScenarioFile, Vec<Problem>), Problem
     file.space = reader.read_settings("space").unwrap_or_default();
     file.value = reader.read_settings("value").unwrap_or_default();
     file.hours = reader.read_settings("hours").unwrap_or_default();
+    file.treasury = reader.read_settings("treasury");
     file.exit = reader.read_settings("exit");
     file.feelings = reader.read_settings("feelings").unwrap_or_default();
     file.vigilance = reader.read_settings("vigilance").unwrap_or_default();

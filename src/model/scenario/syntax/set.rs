@@ -18,7 +18,7 @@ use toml::de::{DeArray, DeTable, DeValue};
 pub const SECTIONS: [&str; 5] = ["people", "bodies", "cells", "proposals", "decisions"];
 
 /// Top-level tables whose keys are fixed.
-pub const SETTINGS: [&str; 13] = [
+pub const SETTINGS: [&str; 14] = [
     "space",
     "value",
     "hours",
@@ -32,6 +32,7 @@ pub const SETTINGS: [&str; 13] = [
     "fair",
     "reputation",
     "protest",
+    "treasury",
 ];
 
 /// The word for no such part.

@@ -35,7 +35,7 @@ impl World<'_> {
     pub(super) fn init_attack_ledger(&mut self) {
         let scenario = self.scenario;
         let asked = || scenario.sources.iter().map(|source| source.per_day * source.cost.median()).sum::<f64>();
-        let funds = match self.parties.pledge.iter().copied().sum() {
+        let funds = match self.parties.pledge.iter().copied().sum::<Money>() + scenario.total_income() {
             Money(0) => Money((asked() * scenario.clock.days(scenario.horizon) * Money::MAJOR as f64) as u64),
             pledged => pledged,
         };

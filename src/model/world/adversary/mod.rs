@@ -116,12 +116,11 @@ impl World<'_> {
 
     fn adversary_view(&self, adversary: &Adversary) -> Lookout {
         let treasury = &self.treasury;
-        let budget = self.scenario.sources[adversary.source.idx()].cell().map_or(Money(0), |cell| treasury.budget_of(cell));
         Lookout {
             now: self.now,
             clock: self.scenario.clock,
             free: treasury.free(),
-            within_reach: if treasury.is_limited() { treasury.free().max(budget) } else { Money(u64::MAX) },
+            within_reach: self.money_within_reach(&self.scenario.sources[adversary.source.idx()]),
             paid_in: treasury.paid_in(),
             taken: treasury.diverted(),
             experience: self.adversary.past_outcomes,
@@ -132,6 +131,7 @@ impl World<'_> {
     fn submit_theft_request(&mut self, adversary: &Adversary, request: Request) -> Option<ProposalId> {
         let (lookout, source) = (self.adversary_view(adversary), &self.scenario.sources[adversary.source.idx()]);
         let request = apply_moves(adversary, &lookout, request).filter(|_| self.scenario.kinds[source.kind.idx()].moves_money)?;
+        let request = request.cut_to(self.largest_allowed_cost(source, request.cost))?;
         let front = self.choose_insider_proposer(adversary, request.takes_turns)?;
         if let Some(away) = request.needs_away {
             self.adversary.packed_meeting_body = Some(self.poorly_attended_body(adversary, request.cost, away)?);
@@ -155,6 +155,13 @@ impl World<'_> {
     }
 
     fn submit_decoy_proposal(&mut self, adversary: &Adversary, cost: Money) -> Option<ProposalId> {
+        let cost = cost.min(
+            self.scenario
+                .limits_on(&self.scenario.sources[adversary.source.idx()], None)
+                .filter_map(|(_, limit)| limit.request)
+                .min()
+                .unwrap_or(cost),
+        );
         self.submit_as_adversary(adversary.source, self.choose_insider_proposer(adversary, false)?, cost, Money(0))
     }
 

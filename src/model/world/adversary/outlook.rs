@@ -14,14 +14,16 @@ impl World<'_> {
     /// Between two steps: the first tick in which the adversary may take, pay or get back anything. `None` once its books are closed,
     /// and all money has been paid in.
     pub fn next_scheme(&self) -> Option<Tick> {
-        if self.adversary.past_outcomes.n_open > 0 || self.treasury.funders().iter().any(|funder| funder.paid_in < funder.pledged)
-        {
+        let is_pledge_due = self.treasury.funders().iter().any(|funder| funder.paid_in < funder.pledged);
+        if self.adversary.past_outcomes.n_open > 0 || is_pledge_due || self.scenario.organisation.treasury.income.is_some() {
             return Some(self.now);
         }
         let adversary = self.scenario.organisation.adversary.as_ref()?;
         let (today, can_ask) = (self.adversary_view(adversary), self.remaining_attack_budget() >= self.price_of_request());
-        // The free money may yet go into the budget of their cell.
-        let within_reach = Money(today.within_reach.0.saturating_add(today.free.0.min(self.treasury.budgeted().0)));
+        // The free money may yet go into their wallet, or into the budget of their cell.
+        let has_wallet = self.scenario.wallet_of(&self.scenario.sources[adversary.source.idx()]).is_some();
+        let coming = if has_wallet { today.free } else { today.free.min(self.treasury.budgeted()) };
+        let within_reach = Money(today.within_reach.0.saturating_add(coming.0));
         (self.now.0..self.scenario.horizon.0).map(Tick).find(|now| {
             let (lookout, mut acts) = (Lookout { now: *now, within_reach, ..today }, false);
             let mut does = |scheme| {

@@ -1,5 +1,6 @@
 //! The admission queue: proposals that wait until their proposer may submit another. The wait counts as delay.
 
+use crate::event::{Event, Outcome};
 use crate::reuse::reusable;
 use crate::world::World;
 use folkmoot_base::rules::admission::Applicant;
@@ -17,9 +18,12 @@ pub(in crate::world) struct AdmissionQueue {
 reusable!(AdmissionQueue: waiting, applicants);
 
 impl World<'_> {
-    /// A new proposal enters its route, or waits.
+    /// A new proposal enters its route, or waits; one that is too large is rejected.
     pub(in crate::world) fn admit_or_enqueue(&mut self, proposal: ProposalId) {
-        if !self.try_admit_proposal(proposal) {
+        if let Some(control) = self.exceeded_request_limit(self.source_of(proposal), self.proposals.cost[proposal.idx()]) {
+            self.events.push(Event::OverLimit(proposal, control));
+            self.finalize_proposal(proposal, Outcome::Rejected);
+        } else if !self.try_admit_proposal(proposal) {
             self.admission_queue.waiting.push(proposal);
         }
     }
@@ -59,7 +63,9 @@ impl World<'_> {
     /// A proposal has left its route.
     pub(in crate::world) fn release_admission(&mut self, proposal: ProposalId, is_stopped: bool) {
         let now = self.now;
-        if let Some(applicant) = self.applicant(proposal) {
+        if !self.states[self.proposals.slot[proposal.idx()].idx()].is_admitted {
+            self.admission_queue.waiting.retain(|waiting| *waiting != proposal);
+        } else if let Some(applicant) = self.applicant(proposal) {
             applicant.n_open -= 1;
             applicant.last_stopped = if is_stopped { Some(now) } else { applicant.last_stopped };
         }
@@ -73,6 +79,7 @@ impl World<'_> {
         if let Some(applicant) = self.applicant(proposal) {
             applicant.n_open += 1;
         }
+        self.states[self.proposals.slot[proposal.idx()].idx()].is_admitted = true;
         match route::begin(&self.scenario.kinds[kind.idx()].route, self.proposals.cost[proposal.idx()]) {
             Step::Enter(stage) => self.stage_queues.join(proposal, stage, self.now),
             _ => self.open_proposals.accept(proposal),

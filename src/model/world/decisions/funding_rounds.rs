@@ -7,7 +7,7 @@ use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
 use folkmoot_base::rules::choice::{Choice, Slate};
 use folkmoot_base::rules::round::{Request, Table};
 use folkmoot_base::rules::{Mechanism, Round, Rule};
-use folkmoot_base::units::{Money, Tick};
+use folkmoot_base::units::{BodyId, Money, Tick};
 
 /// What is decided together, and who waits for it. Kept for its buffers.
 #[derive(Clone, Debug, Default)]
@@ -87,6 +87,16 @@ impl World<'_> {
 
     fn allocate_round_funds(&mut self, rule: &Round, rounds: &mut Rounds) {
         let Rounds { allocation_table, waiting_proposals, promised_money, .. } = rounds;
+        let kind = self.kind_of(self.states[waiting_proposals[0].idx()].proposal);
+        let free = self.free_above_reserve(self.scenario.kinds[kind.idx()].uses_reserve);
+        // Proposals that a wallet pays for do not need the common pool.
+        let has_wallet = |body: &BodyId| {
+            let mut sources = self.scenario.sources.iter();
+            sources.any(|source| source.kind == kind && self.scenario.wallet_of(source) == Some(*body))
+        };
+        let wallets =
+            (0..self.scenario.bodies.len()).map(BodyId::at).filter(has_wallet).map(|body| self.treasury.wallet_of(body));
+        let free = free + wallets.sum();
         let World { states, proposals, treasury, .. } = self;
         allocation_table.clear();
         allocation_table.requests.extend(waiting_proposals.iter().map(|slot| {
@@ -101,7 +111,7 @@ impl World<'_> {
                 }));
             }
         }
-        let free = Money(treasury.free().0.saturating_sub(promised_money.0));
+        let free = Money(free.0.saturating_sub(promised_money.0));
         let budget = if treasury.is_limited() { rule.budget.min(free) } else { rule.budget };
         rule.share_out(budget, allocation_table);
         for (slot, passes) in waiting_proposals.iter().zip(&allocation_table.passes) {

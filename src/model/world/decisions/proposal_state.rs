@@ -20,6 +20,10 @@ pub(in crate::world) struct ProposalState {
     pub salience: f64,
     /// Whose members read it: those who decide, and while only time does, those who may still do something about it.
     pub audience: Option<BodyId>,
+    /// Whether it has entered its route.
+    pub is_admitted: bool,
+    /// The body whose spending limit applies to it.
+    pub approver: Option<BodyId>,
     pub readers: Readers,
 }
 
@@ -36,7 +40,17 @@ impl ProposalState {
     }
 
     fn from_parts(proposal: ProposalId, stage_state: StageState, readers: Readers) -> ProposalState {
-        ProposalState { proposal, stage_state, round: 0, doubted: false, salience: 1.0, audience: None, readers }
+        ProposalState {
+            proposal,
+            stage_state,
+            round: 0,
+            doubted: false,
+            salience: 1.0,
+            audience: None,
+            is_admitted: false,
+            approver: None,
+            readers,
+        }
     }
 
     /// A seat that has not spoken yet is no longer waited for; `false` if it had no say any more.

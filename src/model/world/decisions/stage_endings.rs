@@ -3,6 +3,7 @@
 #![doc = include_str!("../../odd/routes.md")]
 
 use crate::event::{Event, Outcome};
+use crate::scenario::approver_after;
 use crate::world::World;
 use crate::world::attention::readers::StageAction;
 use crate::world::decisions::stage_state::{StageState, end_of};
@@ -173,6 +174,10 @@ impl<'s> World<'s> {
         let is_asked = stage.mechanism.asks() != Asks::Nothing;
         if let Some(body) = self.states[slot.idx()].audience.filter(|_| is_asked && ending == Ending::Pass) {
             self.announce_passed_proposal(slot, body, stage.at_meeting);
+        }
+        if ending == Ending::Pass {
+            let approver = &mut self.states[slot.idx()].approver;
+            *approver = approver_after(stage, source.body, *approver);
         }
         let is_own = !is_asked || self.seats.row(row_idx).body.is_none_or(|body| body == source.body);
         self.proposals.local[at] &= is_own;

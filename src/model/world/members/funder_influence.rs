@@ -58,7 +58,9 @@ impl World<'_> {
         dependency.extend((0..self.treasury.funders().len()).map(|funder| self.promised_funding(funder).major()));
         let days = scenario.clock.days(self.now.since(Tick(0)));
         let daily = (self.treasury.spent() + self.treasury.diverted()).major() / days.max(1.0);
-        let coming = self.treasury.at_hand().major() + dependency.iter().sum::<f64>();
+        let income = scenario.organisation.treasury.income;
+        let income = income.map_or(0.0, |income| income.amount.major() * law.horizon.in_days() / income.every.in_days());
+        let coming = self.treasury.at_hand().major() + dependency.iter().sum::<f64>() + income;
         let planned = coming.min(daily * law.horizon.in_days());
         for (funder, withheld) in dependency.iter_mut().enumerate() {
             *withheld += self.payout_if_leaving(funder).major();

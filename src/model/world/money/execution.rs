@@ -5,7 +5,7 @@
 use crate::event::{Event, Outcome};
 use crate::scenario::Pays;
 use crate::world::World;
-use folkmoot_base::units::ProposalId;
+use folkmoot_base::units::{Money, ProposalId};
 
 impl World<'_> {
     /// Carries out what was accepted today: money is committed, the course moves, work is queued. Frees the slots of all that is
@@ -16,7 +16,11 @@ impl World<'_> {
             if self.is_proposal_void(proposal) {
                 self.events.push(Event::Voided(proposal));
                 self.finalize_proposal(proposal, Outcome::Rejected);
+            } else if let Some(control) = self.blocking_control(proposal) {
+                self.events.push(Event::OverLimit(proposal, control));
+                self.finalize_proposal(proposal, Outcome::Unfunded);
             } else if self.try_fund_proposal(proposal) {
+                self.count_towards_limits(proposal);
                 let row = proposal.idx();
                 let step = self.remaining_step(row);
                 (self.proposals.step[row], self.proposals.origin[row]) = (step, *self.position.course());
@@ -39,16 +43,24 @@ impl World<'_> {
     fn try_fund_proposal(&mut self, proposal: ProposalId) -> bool {
         let at = proposal.idx();
         let (cost, local) = (self.proposals.cost[at], self.proposals.local[at]);
-        let cell = match self.scenario.sources[self.proposals.source[at].idx()].pays {
+        let source = self.source_of(proposal);
+        if let Some(body) = source.refills {
+            let is_covered = cost <= self.treasury.free();
+            self.fill_wallet(body, if is_covered { cost } else { Money(0) });
+            return is_covered;
+        }
+        let cell = match source.pays {
             Pays::Nothing => return true,
             Pays::Budgets => {
-                self.distribute_to_budgets(cost);
+                self.distribute_to_budgets(cost, self.scenario.kinds[source.kind.idx()].uses_reserve);
                 return true;
             }
             Pays::Work(cell) => Some(cell),
             Pays::AtOnce => None,
         };
-        if !self.treasury.try_commit_funds(cost, cell, local) {
+        if let Some(body) = self.scenario.wallet_of(source) {
+            self.treasury.commit_from_wallet(body, cost);
+        } else if !self.treasury.try_commit_funds(cost, cell, local) {
             return false;
         }
         self.divert_funds(proposal);

@@ -1,5 +1,6 @@
 //! Money: the treasury, the payment of accepted proposals, and what members stake on disputes.
 
 pub(super) mod execution;
+pub(super) mod limits;
 pub(super) mod stakes;
 pub(super) mod treasury;

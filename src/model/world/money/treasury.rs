@@ -11,6 +11,8 @@
 //! exit right are one number. Shares are counted in units that are issued like those of a fund, so that money that comes later
 //! has not paid for what was bought before. Under the other charging rules each funder's rest is kept to the unit.
 
+mod accounts;
+
 use crate::reuse::emptied;
 use folkmoot_base::rules::exit::{Charging, portion};
 use folkmoot_base::units::{CellId, Money, PartyId};
@@ -28,6 +30,7 @@ pub struct Funder {
     pub earmark: Option<CellId>,
     pool_shares: u128,
     unspent_balance: Money,
+    has_left: bool,
 }
 
 /// The common pool.
@@ -38,6 +41,11 @@ pub struct Treasury {
     /// Whose money is taken first; empty where it is everybody's.
     charging_order: Vec<usize>,
     budgets: Vec<Money>,
+    /// By body; empty until a wallet is filled.
+    wallets: Vec<Money>,
+    has_income: bool,
+    /// Free money that came when no funder was left to be credited with it.
+    unowned: Money,
     total_pool_shares: u128,
     paid_in: Money,
     uncommitted: Money,
@@ -50,13 +58,21 @@ pub struct Treasury {
 impl Treasury {
     /// Starts over without money. A scenario in which nobody pledges anything has no treasury: money limits nothing.
     pub(in crate::world) fn restart(&mut self, charging_rule: Charging, n_cells: usize) {
-        *self = Treasury { charging_rule, ..emptied!(self as Treasury: funders, charging_order, budgets) };
+        *self = Treasury { charging_rule, ..emptied!(self as Treasury: funders, charging_order, budgets, wallets) };
         self.budgets.resize(n_cells, Money(0));
     }
 
     /// A party that promises money.
     pub(in crate::world) fn add_funder(&mut self, party: PartyId, pledged: Money, earmark: Option<CellId>) {
-        self.funders.push(Funder { party, pledged, paid_in: Money(0), earmark, pool_shares: 0, unspent_balance: Money(0) });
+        self.funders.push(Funder {
+            party,
+            pledged,
+            paid_in: Money(0),
+            earmark,
+            pool_shares: 0,
+            unspent_balance: Money(0),
+            has_left: false,
+        });
         let (funders, order) = (&self.funders, &mut self.charging_order);
         let last = funders.len() - 1;
         match self.charging_rule {
@@ -71,6 +87,13 @@ impl Treasury {
 
     /// A funder pays in.
     pub(in crate::world) fn pay_in(&mut self, funder: usize, amount: Money) {
+        self.funders[funder].paid_in += amount;
+        self.paid_in += amount;
+        self.credit_funder(funder, amount);
+    }
+
+    /// Adds to the free pool in a funder's name.
+    fn credit_funder(&mut self, funder: usize, amount: Money) {
         self.rescale_pool_shares(amount);
         if self.uncommitted == Money(0) {
             // Nothing is left of what was paid in before: claims on it are worth nothing beside fresh money.
@@ -84,10 +107,8 @@ impl Treasury {
         let row = &mut self.funders[funder];
         row.pool_shares += issued;
         row.unspent_balance += amount;
-        row.paid_in += amount;
         self.total_pool_shares += issued;
         self.uncommitted += amount;
-        self.paid_in += amount;
         self.rescale_pool_shares(self.uncommitted);
     }
 
@@ -156,7 +177,7 @@ impl Treasury {
             Charging::OldestFirst | Charging::LeadFirst => {}
         }
         debit_funders(&mut self.funders, &self.charging_order, &mut left, |_| true);
-        debug_assert!(left == Money(0), "free money is the sum of what funders have left");
+        self.unowned -= left;
     }
 
     /// What is left of a funder's own contribution.
@@ -176,7 +197,7 @@ impl Treasury {
     pub(in crate::world) fn pay_out(&mut self, funder: usize, amount: Money) {
         let row = &mut self.funders[funder];
         self.total_pool_shares -= row.pool_shares;
-        row.pool_shares = 0;
+        (row.pool_shares, row.has_left) = (0, true);
         let own = row.unspent_balance.min(amount);
         row.unspent_balance -= own;
         self.uncommitted -= amount;
@@ -184,6 +205,7 @@ impl Treasury {
         if self.charging_rule != Charging::ProRata {
             let mut left = amount - own;
             debit_funders(&mut self.funders, &self.charging_order, &mut left, |_| true);
+            self.unowned -= left;
         }
     }
 
@@ -192,7 +214,7 @@ impl Treasury {
         &self.funders
     }
 
-    /// All money ever paid in.
+    /// All money ever paid in, regular income included.
     pub fn paid_in(&self) -> Money {
         self.paid_in
     }
@@ -202,14 +224,14 @@ impl Treasury {
         self.uncommitted
     }
 
-    /// Money that nobody has asked for yet: the free pool and the cells' budgets.
+    /// Money that nobody has asked for yet: the free pool, the cells' budgets and the wallets.
     pub fn at_hand(&self) -> Money {
         self.uncommitted + self.budgeted()
     }
 
-    /// Money in the cells' budgets.
+    /// Money in the cells' budgets and in wallets.
     pub fn budgeted(&self) -> Money {
-        self.budgets.iter().copied().sum()
+        self.budgets.iter().chain(&self.wallets).copied().sum()
     }
 
     /// A cell's budget.
@@ -239,14 +261,14 @@ impl Treasury {
 
     /// Whether money limits anything.
     pub fn is_limited(&self) -> bool {
-        !self.funders.is_empty()
+        !self.funders.is_empty() || self.has_income
     }
 
     /// Whether every unit is somewhere.
     pub(in crate::world) fn is_money_conserved(&self) -> bool {
         let somewhere = self.uncommitted + self.budgeted() + self.committed + self.spent + self.diverted + self.returned;
         let rests = || self.funders.iter().map(|funder| funder.unspent_balance).sum::<Money>();
-        somewhere == self.paid_in && (self.charging_rule == Charging::ProRata || rests() == self.uncommitted)
+        somewhere == self.paid_in && (self.charging_rule == Charging::ProRata || rests() + self.unowned == self.uncommitted)
     }
 }
 

@@ -4,7 +4,7 @@
 
 use crate::event::Event;
 use crate::reuse::ReusableBuffer;
-use crate::scenario::{Budget, Cell};
+use crate::scenario::Cell;
 use crate::world::World;
 use folkmoot_base::math;
 use folkmoot_base::units::{CellId, Money, Point, ProposalId};
@@ -92,21 +92,23 @@ impl Team {
 impl World<'_> {
     /// Fills the cells' budgets up on the days that the scenario names.
     pub(crate) fn refill_budgets(&mut self) {
-        let now = self.now.0;
-        let is_due = |budget: &Budget| now.is_multiple_of(budget.every.ticks(self.scenario.clock).0.max(1));
         for (idx, cell) in self.scenario.cells.iter().enumerate() {
-            let Some(budget) = cell.budget.filter(is_due) else { continue };
+            let Some(budget) = cell.budget.filter(|budget| self.is_due(budget.every)) else { continue };
             let id = CellId::at(idx);
             let missing = Money(budget.amount.0.saturating_sub(self.treasury.budget_of(id).0));
-            self.treasury.allocate_budget(id, missing);
+            self.treasury.allocate_budget(id, missing.min(self.free_above_reserve(false)));
         }
     }
 
-    /// Divides money among the cells' budgets; dust stays free.
-    pub(in crate::world) fn distribute_to_budgets(&mut self, amount: Money) {
+    /// Divides money among the cells' budgets, or wallets where they have one; dust stays free.
+    pub(in crate::world) fn distribute_to_budgets(&mut self, amount: Money, uses_reserve: bool) {
         let n = self.scenario.cells.len().max(1) as u64;
         for idx in 0..self.scenario.cells.len() {
-            self.treasury.allocate_budget(CellId::at(idx), Money(amount.0 / n));
+            let (cell, part) = (&self.scenario.cells[idx], Money(amount.0 / n).min(self.free_above_reserve(uses_reserve)));
+            match self.scenario.bodies[cell.body.idx()].wallet {
+                Some(_) => self.treasury.fill_wallet(cell.body, Some(CellId::at(idx)), part),
+                None => self.treasury.allocate_budget(CellId::at(idx), part),
+            }
         }
     }
 

@@ -1,0 +1,51 @@
+//! The treasury's wallets, and money that comes from no funder's pledge.
+
+use super::Treasury;
+use folkmoot_base::units::{BodyId, CellId, Money, Ratio};
+
+impl Treasury {
+    /// Returns the money in a body's wallet.
+    pub fn wallet_of(&self, body: BodyId) -> Money {
+        self.wallets.get(body.idx()).copied().unwrap_or_default()
+    }
+
+    /// Moves free money, which must be there, into a wallet.
+    ///
+    /// * `cell`: the cell that the body is, for earmarks.
+    pub(in crate::world) fn fill_wallet(&mut self, body: BodyId, cell: Option<CellId>, amount: Money) {
+        self.wallets.resize(self.wallets.len().max(body.idx() + 1), Money(0));
+        self.charge_funders(amount, cell);
+        self.wallets[body.idx()] += amount;
+    }
+
+    /// Commits money from a wallet, which must hold it.
+    pub(in crate::world) fn commit_from_wallet(&mut self, body: BodyId, cost: Money) {
+        if cost > Money(0) {
+            self.wallets[body.idx()] -= cost;
+            self.committed += cost;
+        }
+    }
+
+    /// Regular income arrives.
+    pub(in crate::world) fn receive_income(&mut self, amount: Money) {
+        self.has_income = true;
+        self.paid_in += amount;
+        self.credit_remaining_funders(amount);
+    }
+
+    /// Adds to the free pool, for the funders who have not left, in proportion to what they have paid in.
+    fn credit_remaining_funders(&mut self, amount: Money) {
+        let mut shares: u64 = self.funders.iter().filter(|funder| !funder.has_left).map(|funder| funder.paid_in.0).sum();
+        let mut left = amount;
+        for at in 0..self.funders.len() {
+            let funder = self.funders[at];
+            if !funder.has_left && funder.paid_in > Money(0) {
+                let part = Money(Ratio { num: funder.paid_in.0, den: shares }.floor_of(left.0));
+                self.credit_funder(at, part);
+                (left, shares) = (left - part, shares - funder.paid_in.0);
+            }
+        }
+        self.unowned += left;
+        self.uncommitted += left;
+    }
+}
