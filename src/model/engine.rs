@@ -118,7 +118,7 @@ impl<'s> Simulation<'s> {
 
     /// Elections whose day it is, one body after the other.
     fn hold_elections(&mut self) {
-        while let Some(body) = self.world.next_electing_body() {
+        while let Some(body) = self.world.begin_due_election() {
             agents::elect(View::new(&self.world), body, &mut self.election_votes);
             self.world.seat_winners(body, &self.election_votes);
         }

@@ -299,7 +299,7 @@ fn electors_win_the_seats_that_no_spread_of_the_other_votes_takes() {
             order.iter().filter(|candidate| **candidate >= 3).count() as u32
         };
         let sure = spreads(ours).filter_map(|ours| spreads(theirs).map(|theirs| won(ours, theirs)).min()).max();
-        let rule = Election { by: BodyId(0), seats, term: Ticks(1), ballot: election::Ballot::Single, terms: None, recall: None };
+        let rule = Election::plain(BodyId(0), seats, Ticks(1));
         assert_eq!(Some(rule.seats_won(ours as u32, theirs as u32)), sure, "{ours} against {theirs} for {seats}");
     }
 }

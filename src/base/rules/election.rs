@@ -1,5 +1,6 @@
 //! Election rules for a body's seats: winners, terms and recall.
 
+use super::weight::Basis;
 use crate::text::{Prose, at_least, counted, exact_part};
 use crate::units::{BodyId, Ratio, Ticks};
 use crate::written::{Length, Threshold};
@@ -40,12 +41,12 @@ fn thirty_days<T: From<Length>>() -> T {
 #[serde(deny_unknown_fields, bound(deserialize = "B: Deserialize<'de>, T: Deserialize<'de> + From<Length>"))]
 #[schemars(rename = "ElectedFile", bound = "B: JsonSchema + Serialize, T: JsonSchema + Serialize + From<Length>")]
 pub struct Election<B = BodyId, T = Ticks> {
-    /// The electing body, with one vote per member. All its members vote, for the other candidates closest to their own
+    /// The electing body. All its members vote, for the other candidates closest to their own
     /// preferred position, and avoid those whom they distrust.
     pub by: B,
     /// Seats to be filled, from 1.
     pub seats: u32,
-    /// Term of office: the time between elections, above 0.
+    /// Term of office, above 0.
     pub term: T,
     /// Number of votes that each elector has. Default: `single`.
     #[serde(default)]
@@ -56,9 +57,42 @@ pub struct Election<B = BodyId, T = Ticks> {
     /// Conditions for recalling seat holders before their term ends. Absent: never.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub recall: Option<Recall<T>>,
+    /// Source of each elector's voting weight; a recall counts heads. Absent: one vote each.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub weight: Option<Basis>,
+    /// Staggered terms: the number of classes of seats, from 2 to `seats`, which are elected in turn. The first terms are
+    /// shortened to begin the rotation. Absent: all terms end together.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub staggered: Option<u32>,
+    /// Time from a seat falling vacant to a by-election for the rest of its term, above 0. Absent: the seat stays vacant until
+    /// its term ends.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub by_election: Option<T>,
 }
 
 impl Election {
+    /// An election of all seats at once, with one vote for each elector and no other provision.
+    pub const fn plain(by: BodyId, seats: u32, term: Ticks) -> Election {
+        Election {
+            by,
+            seats,
+            term,
+            ballot: Ballot::Single,
+            terms: None,
+            recall: None,
+            weight: None,
+            staggered: None,
+            by_election: None,
+        }
+    }
+
+    /// Returns the length of the first term of the seat that is filled in this place, from 0. Those with most votes serve longest.
+    pub fn first_term(&self, place: usize) -> Ticks {
+        let classes = u64::from(self.staggered.unwrap_or(1).max(1));
+        let share = Ratio { num: classes - place as u64 % classes, den: classes };
+        Ticks(u32::try_from(share.ceil_of(self.term.0.into())).expect("a share of a term is no longer than the term"))
+    }
+
     /// Whether somebody who has served so many terms in a row may stand.
     pub fn may_stand(&self, served: u32) -> bool {
         self.terms.is_none_or(|most| served < most)
@@ -91,11 +125,24 @@ impl Election {
             Prose::of(format!("every {every} those in office can be recalled by {share} of the electors"))
                 .and("an election follows at once, in which they may not stand")
         };
-        let (seats, votes) = (counted(self.seats, "seat"), counted(self.votes_each(), "candidate"));
+        let weight = self.weight.and_then(|basis| match basis {
+            Basis::PerSeat => None,
+            Basis::Contribution => Some("the money that they pledged"),
+            Basis::Tokens => Some("their tokens"),
+            Basis::Reputation => Some("their reputation"),
+            Basis::Mixed(_) => Some("a mix of their holdings"),
+        });
+        let is_partial = self.ballot == Ballot::Block && (self.staggered.is_some() || self.by_election.is_some());
+        let votes =
+            if is_partial { "one candidate for each open seat".to_owned() } else { counted(self.votes_each(), "candidate") };
+        let seats = counted(self.seats, "seat");
         Prose::of(format!("they are the candidates for {seats}, filled every {} by a vote of {electors}", time(self.term)))
             .and(format!("each elector votes for {votes}"))
+            .and_any(weight.map(|weight| format!("electors are weighted by {weight}")))
             .and("the most votes win; a tie is decided by lot")
             .and_any(self.terms.map(|most| format!("nobody serves more than {} in a row", counted(most, "term"))))
+            .and_any(self.staggered.map(|classes| format!("the terms are staggered over {}", counted(classes, "election"))))
+            .and_any(self.by_election.map(|delay| format!("a vacant seat is filled by a by-election after {}", time(delay))))
             .then(self.recall.map(recall))
     }
 }
@@ -128,8 +175,16 @@ mod tests {
     use super::*;
 
     #[test]
+    fn first_terms_are_shortened_to_stagger_the_seats() {
+        let rule = Election::plain(BodyId(0), 5, Ticks(1095));
+        assert_eq!([0, 1, 4].map(|place| rule.first_term(place).0), [1095; 3]);
+        let staggered = Election { staggered: Some(3), ..rule };
+        assert_eq!([0, 1, 2, 3, 4].map(|place| staggered.first_term(place).0), [1095, 730, 365, 1095, 730]);
+    }
+
+    #[test]
     fn terms_in_a_row_are_counted() {
-        let rule = Election { by: BodyId(0), seats: 3, ballot: Ballot::Block, term: Ticks(9), terms: Some(2), recall: None };
+        let rule = Election { ballot: Ballot::Block, terms: Some(2), ..Election::plain(BodyId(0), 3, Ticks(9)) };
         assert!(rule.may_stand(1) && !rule.may_stand(2) && Election { terms: None, ..rule }.may_stand(99));
         assert_eq!((rule.votes_each(), Election { ballot: Ballot::Single, ..rule }.votes_each()), (3, 1));
     }

@@ -41,5 +41,7 @@ pub fn stage(name: &str, guard: Guard, [on_pass, on_block, on_lapse]: [Next; 3])
         on_pass,
         on_block,
         on_lapse,
+        recuses_beneficiaries: false,
+        chair: None,
     }
 }

@@ -13,7 +13,7 @@
 //! that escalate to each other loop for ever, so the scenario must reject them.
 
 use super::{Facts, Mechanism, Verdict};
-use crate::units::{BodyId, Money, StageId, Ticks};
+use crate::units::{BodyId, GroupId, Money, StageId, Ticks};
 use serde::Serialize;
 
 /// The ordered stages of one kind of decision.
@@ -124,6 +124,10 @@ pub struct Stage {
     pub on_block: Next,
     /// After a lapse.
     pub on_lapse: Next,
+    /// Whether everybody stays out who gains from the proposal personally.
+    pub recuses_beneficiaries: bool,
+    /// The group whose first seat holder has a casting vote.
+    pub chair: Option<GroupId>,
 }
 
 /// How a stage ended.

@@ -16,14 +16,14 @@ const SELF_PENALTY: f64 = DISTRUST_PENALTY / 2.0;
 pub fn elect(view: View, body: BodyId, votes: &mut Vec<u64>) {
     votes.clear();
     votes.resize(view.n_chairs(body), 0);
-    let lot = view.tie_breaker(body);
+    let (lot, weight, votes_each) = (view.tie_breaker(body), view.elector_weights(body), view.votes_each(body));
     for elector in view.electors(body) {
         let mut last = (f64::NEG_INFINITY, 0, 0);
-        for _ in 0..view.votes_each(body) {
+        for _ in 0..votes_each {
             let further = view.candidates(body).map(|(seat, party)| (dislike(view, elector, party), lot(elector, party), seat));
             let next = further.filter(|option| *option > last).reduce(|best, option| if option < best { option } else { best });
             let Some(next) = next else { break };
-            votes[next.2] += 1;
+            votes[next.2] += weight(elector);
             last = next;
         }
     }

@@ -233,6 +233,8 @@ pub struct Body {
     pub limit: Option<Limit>,
     /// All that its members can spend; `None` if they draw on the common pool.
     pub wallet: Option<Wallet>,
+    /// Groups that hold their seats without election, where others are elected.
+    pub ex_officio: Vec<GroupId>,
 }
 
 impl Body {
@@ -243,7 +245,10 @@ impl Body {
 
     /// Seats: one for each member, unless fewer are drawn or elected.
     pub fn seats(&self, groups: &[Group]) -> u32 {
-        let most = self.drawn.or(self.elected.as_ref().map(|elected| elected.seats));
+        let ex_officio = self.groups.iter().filter(|id| self.ex_officio.contains(id)).filter_map(|id| groups.get(id.idx()));
+        let most = self
+            .drawn
+            .or(self.elected.map(|elected| ex_officio.fold(elected.seats, |seats, group| seats.saturating_add(group.count))));
         self.members(groups).min(most.unwrap_or(u32::MAX))
     }
 }

@@ -1,11 +1,11 @@
 //! Queries derived from a resolved scenario.
 
-use super::Scenario;
+use super::{BenefitsFrom, Scenario};
 use folkmoot_base::math;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::weight::{Basis, Curve};
 use folkmoot_base::rules::{Asks, Stage};
-use folkmoot_base::units::{Money, PartyId, SourceId, StageId, Weight};
+use folkmoot_base::units::{GroupId, Money, PartyId, SourceId, StageId, Weight};
 
 /// Whether members act on any day until a clock has run out: there [`super::Group::turnout`] says how many do, where it is given.
 pub fn has_deadline(stage: &Stage) -> bool {
@@ -28,6 +28,19 @@ impl Scenario {
     /// The group that a party belongs to.
     pub fn group_of(&self, party: PartyId) -> usize {
         self.groups.partition_point(|group| group.first <= party) - 1
+    }
+
+    /// Returns what members of a group gain from any proposal of a source, beyond the purpose, in units of merit.
+    #[inline]
+    pub(crate) fn private_benefit(&self, id: GroupId, source: SourceId) -> f64 {
+        let (group, source) = (&self.groups[id.idx()], &self.sources[source.idx()]);
+        let gains = group.benefits_from == BenefitsFrom::Everything || self.bodies[source.body.idx()].groups.contains(&id);
+        if gains { group.own_benefit } else { 0.0 }
+    }
+
+    /// Returns whether a whole group is recused, as beneficiaries, from a stage of a source's proposals.
+    pub fn is_group_recused(&self, stage: &Stage, group: GroupId, source: SourceId) -> bool {
+        stage.recuses_beneficiaries && self.private_benefit(group, source) > 0.0
     }
 
     /// Seats of the panel that is drawn for a proposal in a stage, after so many appeals; `None` where all members of its body sit.

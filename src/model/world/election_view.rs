@@ -1,6 +1,8 @@
 //! What electors see of an election.
 
 use super::View;
+use folkmoot_base::rules::Weighting;
+use folkmoot_base::rules::weight::Totals;
 use folkmoot_base::units::{BodyId, PartyId};
 
 impl<'w> View<'w> {
@@ -9,9 +11,12 @@ impl<'w> View<'w> {
         self.world.seats.n_seats(body) as usize
     }
 
-    /// Votes that each elector of a body has.
+    /// Votes that each elector of a body has in today's election.
     pub fn votes_each(&self, body: BodyId) -> u32 {
-        self.world.scenario.bodies[body.idx()].elected.as_ref().map_or(0, |elected| elected.votes_each())
+        self.world.scenario.bodies[body.idx()]
+            .elected
+            .as_ref()
+            .map_or(0, |elected| elected.votes_each().min(self.world.n_open_offices(body)))
     }
 
     /// Those who elect a body.
@@ -27,6 +32,16 @@ impl<'w> View<'w> {
         let stands =
             move |(seat, party): &(usize, PartyId)| elected.is_some_and(|rule| world.may_be_candidate(rule, body, *seat, *party));
         world.seats.chairs(body).enumerate().filter(stands)
+    }
+
+    /// What each vote of an elector of a body weighs.
+    pub(crate) fn elector_weights(&self, body: BodyId) -> impl Fn(PartyId) -> u64 + 'w {
+        let world = self.world;
+        let holdings = move |party: PartyId| world.parties.holdings(party.idx(), world.scenario.per_hundredth);
+        let weighting = world.scenario.bodies[body.idx()].elected.and_then(|elected| elected.weight).map(Weighting::by);
+        let mut totals = Totals::default();
+        self.electors(body).filter(|_| weighting.is_some()).for_each(|party| totals.add(&holdings(party)));
+        move |party| weighting.map_or(1, |weighting| weighting.uncapped(&holdings(party), &totals).0)
     }
 
     /// How much electors distrust a candidate, 0 to 1. A discovered theft is not forgotten.

@@ -6,7 +6,6 @@ use crate::world::attention::readers::Flags;
 use crate::world::attention::vigilance::typical_theft_loss;
 use crate::world::decisions::submission::Idea;
 use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
-use crate::world::members::satisfaction::private_benefit;
 use folkmoot_base::dice::Purpose;
 use folkmoot_base::math;
 use folkmoot_base::rules::optimistic::Ground;
@@ -158,7 +157,7 @@ impl<'w> View<'w> {
     pub fn crowd(&self, group: GroupId, source: SourceId) -> Crowd {
         let Group { first, tolerance, stake, rho, .. } = self.world.scenario.groups[group.idx()];
         let World { parties, sentiment, .. } = self.world;
-        let own_benefit = private_benefit(self.world.scenario, group, source);
+        let own_benefit = self.world.scenario.private_benefit(group, source);
         Crowd { tolerance, stake, rho, own_benefit, leads: parties.leads[first.idx()], trust: sentiment.trust()[group.idx()] }
     }
 

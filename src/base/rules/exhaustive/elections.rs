@@ -5,7 +5,7 @@ use crate::rules::election::{Ballot, Election, Recall, elect};
 use crate::rules::fixture::ratio;
 use crate::units::{BodyId, Ticks};
 
-const RULE: Election = Election { by: BodyId(0), seats: 2, ballot: Ballot::Single, term: Ticks(3), terms: Some(2), recall: None };
+const RULE: Election = Election { terms: Some(2), ..Election::plain(BodyId(0), 2, Ticks(3)) };
 
 /// Four candidates, all counts of votes up to two: no more than the seats, nobody without a vote, the most votes first.
 #[test]

@@ -1,6 +1,6 @@
 //! Validates a voting rule as a scenario file gives it, and converts its durations to ticks.
 
-use super::{Ballots, Vote};
+use super::{Ballots, Vote, casting_vote};
 use crate::rules::confirmation;
 use crate::rules::deadline::Early;
 use crate::rules::quorum::Quorum;
@@ -40,10 +40,12 @@ impl Resolve for Vote {
         if let Some(hops) = delegation.and_then(|delegation| delegation.hops) {
             draft.at_least_one("delegation.hops", "hand", hops);
         }
+        casting_vote::check(written, draft);
         let late = late.resolved(period, quorum, draft);
         let (confirm, falling) = confirmation::resolve_confirmation(written, draft);
         let plain = Vote {
             body: written.body.clone(),
+            casting_vote: written.casting_vote.clone(),
             ..Vote::plain(period.map(|period| draft.ticks("period", period)), quorum, majority)
         };
         Vote { weight, curve, cap, rounding, approval, early, late, ballots, delegation, veto, confirm, falling, ..plain }

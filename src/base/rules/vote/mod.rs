@@ -6,6 +6,7 @@
 //!                              flips here: only noes for longer objection_only
 //! ```
 
+mod casting_vote;
 mod from_scenario;
 mod requirements;
 mod text;
@@ -93,6 +94,10 @@ pub struct Vote<T: Default + PartialEq = Ticks> {
     /// Thresholds that start higher and fall over time (OpenGov); needs `confirm`. Absent: they are constant.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub falling: Option<Falling<T>>,
+    /// Group whose first member with a seat is the chair; a tie is decided by the chair's own ballot. Needs one vote per seat and
+    /// `majority = "half"`. Absent: a tie fails.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub casting_vote: Option<String>,
 }
 
 /// Whether something is its default, and not written out.
@@ -123,6 +128,7 @@ impl Vote {
             veto,
             confirm,
             falling,
+            casting_vote: None,
         }
     }
 
@@ -132,7 +138,7 @@ impl Vote {
     }
 
     fn has_quorum(&self, facts: &Facts) -> bool {
-        self.quorum.is_met(self.rounding, facts)
+        self.in_whole_votes(facts, |facts| self.quorum.is_met(self.rounding, facts))
     }
 
     /// Returns the verdict if the vote ended now.
@@ -142,7 +148,7 @@ impl Vote {
 
     /// Returns the verdict if the vote ended now, with this quorum and majority in place of its own.
     pub(super) fn verdict_with_thresholds(&self, quorum: Quorum, majority: Majority, facts: &Facts) -> Verdict {
-        if !quorum.is_met(self.rounding, facts) {
+        if !self.in_whole_votes(facts, |facts| quorum.is_met(self.rounding, facts)) {
             return Verdict::Lapse;
         }
         match self.passes_with_majority(majority, facts) {
@@ -157,12 +163,13 @@ impl Vote {
     }
 
     fn passes_with_majority(&self, majority: Majority, facts: &Facts) -> Option<bool> {
-        let is_vetoed = self.veto.is_some_and(|veto| veto.is_met(facts));
+        let is_vetoed = self.veto.is_some_and(|veto| self.in_whole_votes(facts, |facts| veto.is_met(facts)));
         majority.carries(&facts.count, facts.electorate.weight).map(|carries| carries && self.is_approved(facts) && !is_vetoed)
     }
 
     fn is_approved(&self, facts: &Facts) -> bool {
-        self.approval.is_none_or(|share| facts.count.yes.weight.0 >= share.ceil_of(facts.electorate.weight.0))
+        let reaches = |share: Ratio, facts: &Facts| facts.count.yes.weight.0 >= share.ceil_of(facts.electorate.weight.0);
+        self.approval.is_none_or(|share| self.in_whole_votes(facts, |facts| reaches(share, facts)))
     }
 }
 

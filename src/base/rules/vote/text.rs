@@ -20,7 +20,10 @@ pub fn provisions(vote: &Vote, article: &Article) -> Prose {
     let within = if meeting.is_empty() { "for" } else { "within" };
     let period = vote.period.map_or_else(String::new, |period| format!(" {within} {}", time(period)));
     Prose::of(format!("{what} goes to a vote of {who}{meeting}{period}"))
-        .then(vote.majority.provisions())
+        .then(match vote.casting_vote {
+            Some(_) => Prose::of("it passes with more votes for than against; a tie goes the way that the chair voted"),
+            None => vote.majority.provisions(),
+        })
         .and_any(vote.approval.map(|share| format!("besides, {} of all votes must be in favour", at_least(share, exact_part))))
         // How many must come to a meeting is its body's to say.
         .then((meeting.is_empty() || vote.quorum != Quorum::None).then(|| vote.quorum.provisions(vote.rounding, article.votes)))
@@ -48,5 +51,6 @@ fn describe_requirements(vote: &Vote, article: &Article) -> String {
     let veto = vote.veto.map_or_else(String::new, |veto| format!("; {} of the ballots can veto it", veto.describe_threshold()));
     let falling = if vote.falling.is_some() { "; the thresholds start higher" } else { "" };
     let confirm = vote.confirm.map_or_else(String::new, |time| format!("; it passes after leading for {}", (article.time)(time)));
-    format!("{needs}{veto}{falling}{confirm}{early}{late}{again}{silent}")
+    let tie = if vote.casting_vote.is_some() { "; the chair decides a tie" } else { "" };
+    format!("{needs}{tie}{veto}{falling}{confirm}{early}{late}{again}{silent}")
 }

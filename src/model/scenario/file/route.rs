@@ -68,7 +68,7 @@ macro_rules! stages {
             /// on any day.
             #[serde(skip_serializing_if = "Option::is_none")]
             pub at: Option<AtFile>,
-            /// `proposer`: the proposer is excluded from this stage. Absent: the proposer takes part.
+            /// Who is excluded from this stage: the `proposer`, or all `beneficiaries`. Absent: nobody.
             #[serde(skip_serializing_if = "Option::is_none")]
             pub recuse: Option<RecuseFile>,
             /// Maximum number of proposals in the stage at once, from 1; others of the same kind queue in order. Absent: any
@@ -164,6 +164,8 @@ pub enum AtFile {
 pub enum RecuseFile {
     /// The proposer.
     Proposer,
+    /// The proposer, and every member to whom the proposal brings an `own_benefit` above 0.
+    Beneficiaries,
 }
 
 /// What happens to a proposal after a stage.

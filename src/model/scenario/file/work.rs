@@ -31,6 +31,9 @@ pub struct BodyFile {
     /// Elections that determine which of the body's members hold a seat. Absent: all members hold one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub elected: Option<Election<String, Length>>,
+    /// Groups whose members hold a seat in an elected body without election, in addition to its elected `seats`. Default: none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub ex_officio: Vec<String>,
     /// The most that the body may approve. It applies unless another body votes on the proposal or consents to it later; a
     /// proposal above it is not paid. Absent: no limit.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -20,7 +20,8 @@ impl Resolver<'_, '_> {
             let elected = body.elected.as_ref().map(|elected| self.resolve_election(name, elected));
             let limit = self.resolve_limit(&format!("bodies.{name}.limit"), body.limit);
             let wallet = self.resolve_wallet(&format!("bodies.{name}.wallet"), body.wallet);
-            bodies.push(Body { federation, drawn, elected, limit, wallet, ..made });
+            let ex_officio = self.resolve_ex_officio(name, body, &made.groups);
+            bodies.push(Body { federation, drawn, elected, ex_officio, limit, wallet, ..made });
         }
         for (name, cell) in &file.cells.0 {
             let meets = self.resolve_meetings(&format!("cells.{name}.meets"), cell.meets.as_ref());
@@ -53,6 +54,7 @@ impl Resolver<'_, '_> {
             elected: None,
             limit: None,
             wallet: None,
+            ex_officio: Vec::new(),
         }
     }
 

@@ -1,9 +1,11 @@
-//! Resolves drawn panels and elected seats.
+//! Resolves drawn panels and offices: elected and ex officio seats, and the chair.
 
 use super::Resolver;
 use super::routes::Participants;
 use crate::scenario::file::{BodyFile, DrawnFile, Length};
 use folkmoot_base::rules::election::{Election, Recall};
+use folkmoot_base::rules::route::Decider;
+use folkmoot_base::units::GroupId;
 
 impl Resolver<'_, '_> {
     /// A panel of more than there are to draw from has fewer seats than its author thinks.
@@ -43,7 +45,15 @@ impl Resolver<'_, '_> {
             }
             Recall { share: recall.share, every: self.positive_ticks(&format!("{path}.recall.every"), recall.every) }
         });
+        if let Some(classes) = elected.staggered.filter(|classes| !(2..=elected.seats).contains(classes)) {
+            let message = format!("expected from 2 classes to as many as the {} seats, found {classes}", elected.seats);
+            self.error_hint(&format!("{path}.staggered"), message, "omit `staggered` if all terms end together");
+        }
+        elected.weight.into_iter().for_each(|basis| self.check_weight_basis(&path, basis));
         Election {
+            weight: elected.weight,
+            staggered: elected.staggered,
+            by_election: elected.by_election.map(|delay| self.positive_ticks(&format!("{path}.by_election"), delay)),
             by: self.body_id(&format!("{path}.by"), &elected.by),
             seats: elected.seats,
             term: self.positive_ticks(&format!("{path}.term"), elected.term),
@@ -51,5 +61,37 @@ impl Resolver<'_, '_> {
             terms: elected.terms,
             recall,
         }
+    }
+
+    /// Returns the groups that hold their seats in an elected body without election.
+    pub(super) fn resolve_ex_officio(&mut self, name: &str, body: &BodyFile, seated: &[GroupId]) -> Vec<GroupId> {
+        let path = format!("bodies.{name}.ex_officio");
+        if body.elected.is_none() && !body.ex_officio.is_empty() {
+            let message = format!("expected `elected` beside `ex_officio`, found none: all members of `{name}` hold a seat");
+            self.error_hint(&path, message, "remove `ex_officio`, or add `elected`");
+        }
+        body.ex_officio.iter().map(|group| self.seated_group_id(&path, group, (name, seated))).collect()
+    }
+
+    /// Returns the group that chairs a vote.
+    pub(super) fn resolve_chair(&mut self, path: &str, group: &str, decider: Decider, seats: &Participants) -> Option<GroupId> {
+        let path = format!("{path}.vote.casting_vote");
+        let body = seats.deciding(decider).next()?;
+        if decider == Decider::OwnCell || body.federation.is_some() {
+            let message = "expected one body with one vote per seat for a casting vote, found `own_cell` or a federation";
+            self.error_hint(&path, message, "remove `casting_vote`");
+            return None;
+        }
+        Some(self.seated_group_id(&path, group, (&body.name, &body.groups)))
+    }
+
+    /// The id of a group that must have seats in a body.
+    fn seated_group_id(&mut self, path: &str, name: &str, (body, seated): (&str, &[GroupId])) -> GroupId {
+        let group = self.group_id(path, name);
+        if self.is_fully_parsed && self.names.groups.iter().any(|known| known == name) && !seated.contains(&group) {
+            let hint = format!("give it `seats = [\"{body}\"]`, or name another group");
+            self.error_hint(path, format!("expected a group with seats in `{body}`, found `{name}`"), hint);
+        }
+        group
     }
 }

@@ -1,7 +1,7 @@
 //! Resolves kinds of decision and their routes: bodies, transitions, and checks for unworkable routes.
 
 use super::Resolver;
-use crate::scenario::file::route::AtFile;
+use crate::scenario::file::route::{AtFile, RecuseFile};
 use crate::scenario::file::{NextFile, StageFile};
 use crate::scenario::{Body, BodyKind, Group, Kind, error_messages};
 use folkmoot_base::rules::route::Decider;
@@ -110,6 +110,8 @@ impl Resolver<'_, '_> {
             decider,
             at_meeting: stage.at == Some(AtFile::Meeting),
             recuses_proposer: stage.recuse.is_some(),
+            recuses_beneficiaries: stage.recuse == Some(RecuseFile::Beneficiaries),
+            chair: stage.vote.as_ref().and_then(|vote| self.resolve_chair(path, vote.casting_vote.as_deref()?, decider, seats)),
             at_a_time: stage.at_a_time,
             one_per: stage.one_per.map(|length| self.positive_ticks(&format!("{path}.one_per"), length)),
             lapses_after: stage.lapses_after.map(|length| self.positive_ticks(&format!("{path}.lapses_after"), length)),

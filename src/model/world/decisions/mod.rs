@@ -12,6 +12,7 @@ pub(super) mod participation;
 pub(super) mod pivotal;
 pub(super) mod proposal_state;
 pub(super) mod proposals;
+pub(super) mod recusal;
 pub(super) mod slot;
 pub(super) mod stage_endings;
 pub(super) mod stage_opening;

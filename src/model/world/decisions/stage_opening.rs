@@ -37,7 +37,6 @@ impl World<'_> {
     fn invite_eligible(&mut self, slot: Slot, stage: &Stage) {
         let row_idx = self.stage_state(slot).row;
         let body = self.seats.row(row_idx).body.expect("a stage that asks has a body");
-        let rules = &self.scenario.bodies[body.idx()];
         let drawn = self.scenario.panel(stage, self.states[slot.idx()].round);
         if let Some(seats) = drawn {
             self.draw_panel(slot, stage, seats);
@@ -53,14 +52,10 @@ impl World<'_> {
             let members = marks[range.clone()].iter_mut().zip(&parties.active[range.clone()]);
             members.for_each(|(marks, active)| marks.seat(*active));
             let group = run.group;
-            if drawn.is_some() || rules.elected.is_some() {
+            if drawn.is_some() || self.seats.has_vacancies(body) {
                 self.keep_selected(slot, drawn.is_some(), (body, idx), range.clone());
             }
-            let state = &mut self.states[slot.idx()];
-            let proposer = self.proposals.proposer[state.proposal.idx()].idx();
-            if stage.recuses_proposer && range.contains(&proposer) {
-                state.give_up(proposer, state.stage_state.run_of[group]);
-            }
+            self.recuse_members(slot, stage, group, range.clone());
             if let Some(turnout) = self.scenario.groups[group].turnout.filter(|_| has_deadline(stage)) {
                 self.schedule_turnout(slot, group, range, turnout);
             } else if !stage.at_meeting {

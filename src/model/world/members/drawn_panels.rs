@@ -5,6 +5,7 @@
 //! a jury, draws another panel.
 
 use crate::event::Event;
+use crate::reuse::ReusableBuffer;
 use crate::world::World;
 use crate::world::attention::readers::Flags;
 use crate::world::decisions::slot::Slot;
@@ -26,30 +27,32 @@ pub(in crate::world) struct Panel {
 impl World<'_> {
     /// Draws the panel of a stage that opens; its electorate is counted as its members are invited. Who is recused is not drawn.
     pub(in crate::world) fn draw_panel(&mut self, slot: Slot, stage: &Stage, seats: u32) {
-        let World { seats: chairs, states, rng, proposals, parties, drawn_panel, events, .. } = self;
-        let state = &mut states[slot.idx()];
-        let (proposal, row) = (state.proposal, chairs.row(state.stage_state.row));
-        let body = row.body.expect("a panel is drawn from a body");
+        let state = &self.states[slot.idx()];
+        let proposal = state.proposal;
+        let body = self.seats.row(state.stage_state.row).body.expect("a panel is drawn from a body");
         // A route has at most 256 stages: a round after an appeal is a draw of its own.
         let draw = u64::from(state.stage_state.stage.0) + 256 * u64::from(state.round);
-        let subject = proposals.lineage[proposal.idx()].0.nth(draw);
-        let proposer = proposals.proposer[proposal.idx()];
-        state.stage_state.electorate = Side::default();
-        state.stage_state.groups.fill(GroupFacts::default());
-        drawn_panel.lottery_draws.clear();
-        for run in chairs.runs(body) {
-            let mut stream = rng.stream(Purpose::Panel, subject, self.scenario.groups[run.group].key, 0);
+        let subject = self.proposals.lineage[proposal.idx()].0.nth(draw);
+        let mut lottery_draws = self.drawn_panel.lottery_draws.emptied();
+        for run in self.seats.runs(body) {
+            let mut stream = self.rng.stream(Purpose::Panel, subject, self.scenario.groups[run.group].key, 0);
             for k in 0..run.len {
                 let (party, number) = (PartyId(run.first.0 + k), stream.uniform());
-                if parties.active[party.idx()] && !(stage.recuses_proposer && party == proposer) {
-                    drawn_panel.lottery_draws.push((number, party));
+                let has_seat = self.parties.active[party.idx()] && self.seats.is_held(body, run.seat + k);
+                if has_seat && !self.stands_aside(stage, proposal, party) {
+                    lottery_draws.push((number, party));
                 }
             }
         }
-        drawn_panel.lottery_draws.sort_unstable_by(|a, b| a.0.total_cmp(&b.0).then(a.1.cmp(&b.1)));
+        lottery_draws.sort_unstable_by(|a, b| a.0.total_cmp(&b.0).then(a.1.cmp(&b.1)));
+        let World { states, drawn_panel, events, .. } = self;
+        let stage_state = &mut states[slot.idx()].stage_state;
+        stage_state.electorate = Side::default();
+        stage_state.groups.fill(GroupFacts::default());
         drawn_panel.members.clear();
-        drawn_panel.members.extend(drawn_panel.lottery_draws.iter().take(seats as usize).map(|(_, party)| *party));
+        drawn_panel.members.extend(lottery_draws.iter().take(seats as usize).map(|(_, party)| *party));
         drawn_panel.members.sort_unstable();
+        drawn_panel.lottery_draws = lottery_draws;
         events.extend(drawn_panel.members.iter().map(|party| Event::Drawn(*party, proposal)));
     }
 

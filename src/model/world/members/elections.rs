@@ -1,22 +1,33 @@
-//! Elected seats: holders, terms and recall, and the handover of open proposals when a sole decider leaves office.
+//! Elected seats: their holders, terms, by-elections and recall.
 
 use crate::event::Event;
 use crate::reuse::{ReusableBuffer, take_each};
 use crate::scenario::Scenario;
 use crate::world::World;
-use crate::world::decisions::slot::Slot;
 use folkmoot_base::dice::{Key, Purpose};
 use folkmoot_base::rules::election::{self, Election};
 use folkmoot_base::units::{BodyId, PartyId, Tick};
 
-/// Terms in a row of everybody with a seat in an elected body, and when each body elects next.
+/// One elected seat.
+#[derive(Clone, Copy, Debug, Default)]
+struct Office {
+    holder: Option<PartyId>,
+    /// When the current term ends; `None` before the first, and after a recall.
+    term_ends: Option<Tick>,
+    next_election: Tick,
+}
+
+/// The elected seats of every body, and what their candidates have served.
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct ElectedSeats {
-    /// By body and seat; empty for bodies that are not elected.
+    /// By body; empty for bodies that are not elected.
+    offices: Vec<Vec<Office>>,
+    /// By body and chair.
     consecutive_terms: Vec<Vec<u32>>,
-    /// By body and seat: who may not stand in the coming election.
+    /// By body and chair: who may not stand in the coming election.
     is_barred: Vec<Vec<bool>>,
-    next_election_at: Vec<Tick>,
+    /// No body elects before this day.
+    earliest_election: Tick,
     winning_seats: Vec<usize>,
 }
 
@@ -25,31 +36,55 @@ impl ElectedSeats {
     pub fn restart(&mut self, scenario: &Scenario, n_seats: impl Fn(BodyId) -> u32) {
         let n_bodies = scenario.bodies.len();
         *self = ElectedSeats {
+            offices: take_each(&mut self.offices, n_bodies),
             consecutive_terms: take_each(&mut self.consecutive_terms, n_bodies),
             is_barred: take_each(&mut self.is_barred, n_bodies),
-            next_election_at: self.next_election_at.emptied(),
+            earliest_election: Tick(0),
             winning_seats: self.winning_seats.emptied(),
         };
         for (idx, body) in scenario.bodies.iter().enumerate() {
-            let id = BodyId::at(idx);
-            let seats = if body.elected.is_some() { n_seats(id) as usize } else { 0 };
-            self.consecutive_terms[idx].resize(seats, 0);
-            self.is_barred[idx].resize(seats, false);
-            self.next_election_at.push(if body.elected.is_some() { Tick(0) } else { Tick::NEVER });
+            let Some(elected) = &body.elected else { continue };
+            let n_chairs = n_seats(BodyId::at(idx));
+            self.offices[idx].resize(n_chairs.min(elected.seats) as usize, Office::default());
+            self.consecutive_terms[idx].resize(n_chairs as usize, 0);
+            self.is_barred[idx].resize(n_chairs as usize, false);
         }
     }
 }
 
+impl Office {
+    /// The seat is empty from today on.
+    fn vacate(&mut self, elected: &Election, now: Tick) {
+        self.holder = None;
+        self.next_election = self.next_election.min(elected.by_election.map_or(Tick::NEVER, |delay| now + delay));
+    }
+}
+
 impl<'s> World<'s> {
-    /// The next body that elects today; `None` when all have.
-    pub(crate) fn next_electing_body(&self) -> Option<BodyId> {
-        self.elected_seats.next_election_at.iter().position(|next| *next <= self.now).map(BodyId::at)
+    /// Begins the next election of the day, and returns its body; `None` when all have been held.
+    pub(crate) fn begin_due_election(&mut self) -> Option<BodyId> {
+        let World { elected_seats: ElectedSeats { offices, is_barred, earliest_election, .. }, seats, now, .. } = self;
+        if *earliest_election > *now {
+            return None;
+        }
+        *earliest_election = offices.iter().flatten().map(|office| office.next_election).min().unwrap_or(Tick::NEVER);
+        let body = BodyId::at(offices.iter().position(|offices| offices.iter().any(|office| office.next_election <= *now))?);
+        let staying = offices[body.idx()].iter().filter(|office| office.next_election > *now).filter_map(|office| office.holder);
+        staying.filter_map(|party| seats.seat_of(body, party)).for_each(|seat| is_barred[body.idx()][seat as usize] = true);
+        Some(body)
     }
 
-    /// Whether the holder of a seat in an elected body may stand for it, or stand again.
+    /// Returns the number of a body's seats that are filled today.
+    pub(in crate::world) fn n_open_offices(&self, body: BodyId) -> u32 {
+        self.elected_seats.offices[body.idx()].iter().map(|office| u32::from(office.next_election <= self.now)).sum()
+    }
+
+    /// Whether the party on a chair of an elected body may stand in today's election.
     pub(in crate::world) fn may_be_candidate(&self, elected: &Election, body: BodyId, seat: usize, party: PartyId) -> bool {
         let served = self.elected_seats.consecutive_terms[body.idx()][seat];
-        self.parties.active[party.idx()] && !self.elected_seats.is_barred[body.idx()][seat] && elected.may_stand(served)
+        let is_ex_officio = self.scenario.bodies[body.idx()].ex_officio.contains(&self.parties.group[party.idx()]);
+        let is_barred = self.elected_seats.is_barred[body.idx()][seat] || is_ex_officio;
+        self.parties.active[party.idx()] && !is_barred && elected.may_stand(served)
     }
 
     /// The lots that break ties in today's election of a body.
@@ -57,51 +92,66 @@ impl<'s> World<'s> {
         self.draw_lots(Purpose::Election, self.scenario.bodies[body.idx()].key.nth(self.now.0.into()))
     }
 
-    /// Those with the most votes take their seats until the next election.
+    /// Those with the most votes take the open seats.
     ///
     /// * `votes`: by chair of the body.
     pub(crate) fn seat_winners(&mut self, body: BodyId, votes: &[u64]) {
         let elected = self.scenario.bodies[body.idx()].elected.as_ref().expect("only elected bodies elect");
-        let lot = self.election_lots(body);
-        let World { elected_seats, seats, parties, events, now, .. } = self;
-        election::elect_with_lots(votes, |seat| lot(seats.chair(body, seat)).0, elected.seats, &mut elected_seats.winning_seats);
-        seats.fill_elected_seats(body, &elected_seats.winning_seats);
-        events.extend(elected_seats.winning_seats.iter().map(|seat| Event::Elected(seats.chair(body, *seat), body)));
-        for (seat, served) in elected_seats.consecutive_terms[body.idx()].iter_mut().enumerate() {
-            *served = if elected_seats.winning_seats.contains(&seat) { *served + 1 } else { 0 };
-        }
-        elected_seats.is_barred[body.idx()].fill(false);
-        elected_seats.next_election_at[body.idx()] = *now + elected.term;
-        seats.rebuild_stage_rows(self.scenario, parties);
-        self.hand_over_proposals(self.now);
-    }
-
-    /// What lies on the desk of an office that somebody else holds now goes to the successor: its stage opens again on this morning.
-    pub(in crate::world) fn hand_over_proposals(&mut self, morning: Tick) {
-        for at in (0..self.open_proposals.open().len()).rev() {
-            let slot = self.open_proposals.open()[at];
-            if !self.stage_state(slot).live || !self.has_decider_changed(slot) {
-                continue;
+        let (lot, n_open, now) = (self.election_lots(body), self.n_open_offices(body), self.now);
+        let World {
+            elected_seats: ElectedSeats { offices, consecutive_terms, is_barred, winning_seats, .. }, seats, events, ..
+        } = self;
+        let (offices, served) = (&mut offices[body.idx()], &mut consecutive_terms[body.idx()]);
+        election::elect_with_lots(votes, |seat| lot(seats.chair(body, seat)).0, n_open, winning_seats);
+        let mut is_regular = false;
+        for (place, office) in offices.iter_mut().filter(|office| office.next_election <= now).enumerate() {
+            let winner = winning_seats.get(place).copied();
+            let term_ends = match office.term_ends {
+                None => now + elected.first_term(place),
+                Some(ends) if ends <= now => now + elected.term,
+                Some(ends) => ends,
+            };
+            // The rest of another's term does not count towards a term limit.
+            if office.term_ends != Some(term_ends) {
+                is_regular = true;
+                winner.into_iter().for_each(|seat| served[seat] += 1);
             }
-            self.stop_proposal_reading(slot, morning);
-            self.save_reading_progress(slot);
-            let state = &mut self.states[slot.idx()];
-            state.stage_state.live = false;
-            let (proposal, stage) = (state.proposal, state.stage_state.stage);
-            // In front of all that waits for the same office.
-            self.stage_queues.rejoin_in_front(proposal, stage, morning);
+            let holder = winner.map(|seat| seats.chair(body, seat));
+            *office = Office { holder, term_ends: Some(term_ends), next_election: term_ends };
+            match holder {
+                Some(party) => events.push(Event::Elected(party, body)),
+                None => office.vacate(elected, now),
+            }
         }
+        for (seat, served) in served.iter_mut().enumerate().filter(|(_, served)| is_regular && **served > 0) {
+            if offices.iter().all(|office| office.holder != Some(seats.chair(body, seat))) {
+                *served = 0;
+            }
+        }
+        is_barred[body.idx()].fill(false);
+        self.update_seats(now);
     }
 
-    /// Whether one decides alone in an open stage, and that is no longer whoever was asked.
-    fn has_decider_changed(&self, slot: Slot) -> bool {
-        let (stage, state) = (self.stage(slot), &self.states[slot.idx()]);
-        let is_drawn = self.scenario.panel(stage, state.round).is_some();
-        let asked_another = || {
-            let holder = self.seats.holders(state.stage_state.row, &self.parties.active).next();
-            holder.is_some_and(|(_, party, _)| !state.seats(party))
-        };
-        stage.mechanism.is_alone() && (state.stage_state.electorate.seats == 0 || !is_drawn && asked_another())
+    /// Marks the seats of a body that are held by election or ex officio; all, if it has no elections. The seat of a member who has
+    /// left falls vacant.
+    pub(super) fn mark_office_holders(&mut self, body: BodyId) {
+        let rules = &self.scenario.bodies[body.idx()];
+        let World { elected_seats: ElectedSeats { offices, earliest_election, .. }, seats, parties, now, .. } = self;
+        // Until its first election, which is today, all members of a body count as electors of another.
+        let elected =
+            rules.elected.as_ref().filter(|_| now.0 > 0 || offices[body.idx()].iter().any(|office| office.term_ends.is_some()));
+        seats.set_all_held(body, elected.is_none());
+        let Some(elected) = elected else { return };
+        for office in &mut offices[body.idx()] {
+            match office.holder {
+                Some(party) if parties.active[party.idx()] => seats.set_held(body, party, true),
+                Some(_) => office.vacate(elected, *now),
+                None => {}
+            }
+            *earliest_election = office.next_election.min(*earliest_election);
+        }
+        let ex_officio = rules.ex_officio.iter().flat_map(|group| self.scenario.groups[group.idx()].parties());
+        ex_officio.for_each(|p| seats.set_held(body, PartyId::at(p), true));
     }
 
     /// A body whose electors are asked today whether they want another; `None` if this one's are not.
@@ -112,15 +162,18 @@ impl<'s> World<'s> {
         asks.then(|| (BodyId::at(body), elected))
     }
 
-    /// If as many want it as it takes, the holders of a body go, and may not stand in the election that follows at once.
+    /// If as many want it as it takes, the elected members of a body go, and may not stand in the election that follows at once.
     pub(crate) fn resolve_recall_vote(&mut self, body: BodyId, elected: &Election, unhappy: u64) {
         let World { elected_seats, seats, parties, events, now, .. } = self;
         let electors = seats.members(elected.by).filter(|party| parties.active[party.idx()]).count() as u64;
         if elected.recall.is_some_and(|recall| recall.is_wanted_by(unhappy, electors)) {
-            for (seat, barred) in elected_seats.is_barred[body.idx()].iter_mut().enumerate() {
-                *barred = seats.is_held(body, u32::try_from(seat).expect("seats are counted in u32"));
+            for office in &mut elected_seats.offices[body.idx()] {
+                if let Some(seat) = office.holder.and_then(|party| seats.seat_of(body, party)) {
+                    elected_seats.is_barred[body.idx()][seat as usize] = true;
+                }
+                (office.term_ends, office.next_election) = (None, *now);
             }
-            elected_seats.next_election_at[body.idx()] = *now;
+            elected_seats.earliest_election = *now;
             events.push(Event::Recalled(body));
         }
     }

@@ -173,9 +173,7 @@ impl World<'_> {
 
     /// Somebody has left: votes are counted without them, and their offices go to others.
     fn update_after_exits(&mut self) {
-        self.recount_delegated_votes();
-        self.seats.rebuild_stage_rows(self.scenario, &self.parties);
-        self.hand_over_proposals(self.now + Ticks(1));
+        self.update_seats(self.now + Ticks(1));
         self.sentiment.stir();
     }
 
@@ -234,14 +232,7 @@ impl World<'_> {
         self.parties.active[party.idx()] = false;
         self.exits.n_exited += 1;
         self.sentiment.note_departure(party, self.paid_in_by(party).0 as f64 / self.treasury.paid_in().0.max(1) as f64);
-        let World { open_proposals, states, reading_queue, parties, .. } = self;
-        for slot in open_proposals.open() {
-            // Nothing more is waited for. What was said before stays said.
-            let state = &mut states[slot.idx()];
-            state.readers.clear_away(reading_queue, party, *slot);
-            let run = state.stage_state.run_of[parties.group[party.idx()].idx()];
-            state.stage_state.touched |= state.stage_state.live && state.give_up(party.idx(), run);
-        }
+        self.withdraw_from_open_stages(party, None);
         self.incumbents.withdraw_everywhere(party);
         self.parties.protests[party.idx()] = false;
         self.events.push(Event::Left(party, reason, paid));

@@ -12,4 +12,5 @@ pub(super) mod reputation;
 pub(super) mod satisfaction;
 pub(super) mod seat_run;
 pub(super) mod seats;
+pub(super) mod vacancies;
 pub(super) mod weight_snapshots;

@@ -4,11 +4,10 @@
 
 use crate::event::Reason;
 use crate::reuse::emptied;
-use crate::scenario::{BenefitsFrom, Scenario};
 use crate::world::{Parties, World};
 use folkmoot_base::math;
 use folkmoot_base::rules::exit::{self, Takes};
-use folkmoot_base::units::{GroupId, Money, PartyId, ProposalId, Ratio, SourceId, moved};
+use folkmoot_base::units::{GroupId, Money, PartyId, ProposalId, Ratio, moved};
 use std::ops::Range;
 
 /// The parts of `F = S - w_d |y - x|^2 - chi L - phi l`.
@@ -47,14 +46,6 @@ impl Satisfaction {
 struct Objector {
     proposal: ProposalId,
     party: PartyId,
-}
-
-/// What members of a group gain from anything that a source brings forward, beyond the purpose, units of merit.
-pub(in crate::world) fn private_benefit(scenario: &Scenario, id: GroupId, source: SourceId) -> f64 {
-    let group = &scenario.groups[id.idx()];
-    let body = scenario.sources[source.idx()].body;
-    let gains = group.benefits_from == BenefitsFrom::Everything || scenario.bodies[body.idx()].groups.contains(&id);
-    if gains { group.own_benefit } else { 0.0 }
 }
 
 /// What is in the air, beyond each party's own satisfaction.
@@ -126,7 +117,7 @@ impl World<'_> {
         let source = self.proposals.source[at];
         let World { parties, ideal_points, .. } = self;
         for (id, group) in scenario.groups.iter().enumerate() {
-            let own = private_benefit(scenario, GroupId::at(id), source);
+            let own = scenario.private_benefit(GroupId::at(id), source);
             let (stake, omega, feared) = (group.stake, group.omega, group.rho * self.proposals.risk[at]);
             ideal_points.visit_distances(group.parties(), &before, |some, apart| {
                 let places = apart.iter().zip(&parties.off_course[some.clone()]);

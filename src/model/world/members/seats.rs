@@ -7,8 +7,8 @@ use crate::world::members::seat_run::SeatRun;
 use crate::world::members::weight_snapshots::{WeightSnapshots, WeightTable};
 use folkmoot_base::rules::federation::{Federation, Party};
 use folkmoot_base::rules::weight::{Basis, Totals};
-use folkmoot_base::rules::{GroupFacts, Mechanism, Side, Weighting};
-use folkmoot_base::units::{BodyId, PartyId, SourceId, StageId, Weight};
+use folkmoot_base::rules::{GroupFacts, Side, Stage, Vote, Weighting};
+use folkmoot_base::units::{BodyId, GroupId, PartyId, SourceId, StageId, Weight};
 use std::sync::Arc;
 
 /// A stage as it applies to the proposals of one source.
@@ -18,8 +18,8 @@ pub struct StageRow {
     pub body: Option<BodyId>,
     /// Seats of the body that take part.
     pub seats: u32,
-    /// How they are weighed, and whether the first has the only say: rows of a body that agree in both are the same.
-    weighting_key: (Weighting, bool),
+    /// How they are weighed, whether the first has the only say, and who chairs: rows of a body that agree in these are the same.
+    weighting_key: (Weighting, bool, Option<GroupId>),
     /// Which weights are those of their holders.
     weight_table_idx: usize,
     /// All seats with their weight.
@@ -37,7 +37,7 @@ pub struct Seats {
     snapshots: WeightSnapshots,
     n_weight_tables: usize,
     version: u64,
-    /// By body and seat: whether it is empty; no entries where nobody is elected.
+    /// By body and seat: whether it is empty; no entries where all are held.
     is_vacant: Vec<Vec<bool>>,
 }
 
@@ -63,7 +63,7 @@ impl Seats {
         PartyId::at(run.first.idx() + seat - run.seat as usize)
     }
 
-    /// Whether a seat is held: all are, but for elected bodies.
+    /// Whether a seat is held: not by a candidate who lost, nor by a suspended or removed member.
     pub fn is_held(&self, body: BodyId, seat: u32) -> bool {
         self.is_vacant.get(body.idx()).is_none_or(|vacant| vacant.get(seat as usize) != Some(&true))
     }
@@ -74,13 +74,30 @@ impl Seats {
         held.map(|(_, party)| PartyId::at(party))
     }
 
-    /// Somebody holds these seats of an elected body, and nobody the others.
-    pub(in crate::world) fn fill_elected_seats(&mut self, body: BodyId, seats: &[usize]) {
-        let n_seats = self.n_seats(body) as usize;
-        let vacant = &mut self.is_vacant[body.idx()];
-        vacant.clear();
-        vacant.resize(n_seats, true);
-        seats.iter().for_each(|seat| vacant[*seat] = false);
+    /// Whether any member of a body may be without its seat.
+    pub(in crate::world) fn has_vacancies(&self, body: BodyId) -> bool {
+        !self.is_vacant[body.idx()].is_empty()
+    }
+
+    /// Marks all seats of a body as held, or all as vacant.
+    pub(in crate::world) fn set_all_held(&mut self, body: BodyId, are_held: bool) {
+        let n_vacant = if are_held { 0 } else { self.n_seats(body) as usize };
+        self.is_vacant[body.idx()].clear();
+        self.is_vacant[body.idx()].resize(n_vacant, true);
+    }
+
+    /// Marks a party's seat in a body, if it has one, as held or vacant.
+    pub(in crate::world) fn set_held(&mut self, body: BodyId, party: PartyId, is_held: bool) {
+        if let Some(seat) = self.seat_of(body, party) {
+            let n_seats = self.n_seats(body) as usize;
+            self.is_vacant[body.idx()].resize(n_seats, false);
+            self.is_vacant[body.idx()][seat as usize] = !is_held;
+        }
+    }
+
+    /// The number of a party's chair in a body.
+    pub(in crate::world) fn seat_of(&self, body: BodyId, party: PartyId) -> Option<u32> {
+        self.runs(body).iter().find(|run| run.parties().contains(&party.idx())).map(|run| run.seat + party.0 - run.first.0)
     }
 
     /// Nobody holds a seat by election any more, and nothing is laid out.
@@ -155,17 +172,17 @@ impl Seats {
         for source in &scenario.sources {
             self.first_row_by_source.push(used);
             for stage in &scenario.kinds[source.kind.idx()].route {
-                self.add_stage_row(scenario, used, stage.decider.body(source.body), &stage.mechanism, parties);
+                self.add_stage_row(scenario, used, stage.decider.body(source.body), stage, parties);
                 used += 1;
             }
         }
         self.stage_rows.truncate(used);
     }
 
-    fn add_stage_row(&mut self, scenario: &Scenario, at: usize, body: Option<BodyId>, mechanism: &Mechanism, parties: &Parties) {
+    fn add_stage_row(&mut self, scenario: &Scenario, at: usize, body: Option<BodyId>, stage: &Stage, parties: &Parties) {
         let rules = body.map(|body| &scenario.bodies[body.idx()]);
         let (federation, drawn) = rules.map_or((None, false), |body| (body.federation.as_ref(), body.drawn.is_some()));
-        let weighting_key = (mechanism.weighting(), mechanism.is_alone() && !drawn);
+        let weighting_key = (stage.mechanism.weighting(), stage.mechanism.is_alone() && !drawn, stage.chair);
         if at == self.stage_rows.len() {
             let (electorate, groups) = (Side::default(), Vec::new());
             self.stage_rows.push(StageRow { body, seats: 0, weighting_key, weight_table_idx: 0, electorate, groups });
@@ -186,6 +203,9 @@ impl Seats {
         }
         let total: Weight = table.all().iter().copied().sum();
         table.all().iter_mut().for_each(|weight| *weight = weighting_key.0.capped(*weight, total));
+        if let Some(chair) = stage.chair.and_then(|group| roll.first_holder(group)) {
+            table.of_mut(chair..chair + 1)[0] += Vote::CASTING_WEIGHT;
+        }
         row.count_held_seats(roll, table);
         self.snapshots.adopt(row.weight_table_idx, roll.seats().filter_map(|(_, _, holder)| holder), parties.group.len());
     }
@@ -249,6 +269,11 @@ impl<'a> BodySeats<'a> {
     /// The party, if it holds this seat of its.
     fn holder(self, seat: u32, p: usize) -> Option<usize> {
         (self.is_party_active[p] && self.is_vacant.get(seat as usize) != Some(&true)).then_some(p)
+    }
+
+    /// The first member of a group who holds a seat.
+    fn first_holder(self, group: GroupId) -> Option<usize> {
+        self.seats().filter(|(_, run, _)| self.seat_runs[*run].group == group.idx()).find_map(|(.., holder)| holder)
     }
 
     /// Seats of a run that are held.

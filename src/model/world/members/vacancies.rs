@@ -1,0 +1,58 @@
+//! Applies a change in who holds which seat, and hands open proposals over when a sole decider leaves office.
+
+use crate::world::World;
+use crate::world::decisions::slot::Slot;
+use folkmoot_base::units::{BodyId, PartyId, Tick};
+
+impl World<'_> {
+    /// Works out anew who holds a seat and with what weight, from this morning on.
+    pub(in crate::world) fn update_seats(&mut self, morning: Tick) {
+        for body in (0..self.scenario.bodies.len()).map(BodyId::at) {
+            self.mark_office_holders(body);
+        }
+        self.recount_delegated_votes();
+        self.seats.rebuild_stage_rows(self.scenario, &self.parties);
+        self.hand_over_proposals(morning);
+    }
+
+    /// Open stages no longer wait for a party: those of one body, or all. Ballots that it has cast stay.
+    pub(in crate::world) fn withdraw_from_open_stages(&mut self, party: PartyId, body: Option<BodyId>) {
+        let World { open_proposals, states, reading_queue, parties, .. } = self;
+        for slot in open_proposals.open() {
+            let state = &mut states[slot.idx()];
+            if body.is_none_or(|body| state.audience == Some(body)) {
+                state.readers.clear_away(reading_queue, party, *slot);
+                let run = state.stage_state.run_of[parties.group[party.idx()].idx()];
+                state.stage_state.touched |= state.stage_state.live && state.give_up(party.idx(), run);
+            }
+        }
+    }
+
+    /// What lies on the desk of an office that somebody else holds now goes to the successor: its stage opens again on this morning.
+    fn hand_over_proposals(&mut self, morning: Tick) {
+        for at in (0..self.open_proposals.open().len()).rev() {
+            let slot = self.open_proposals.open()[at];
+            if !self.stage_state(slot).live || !self.has_decider_changed(slot) {
+                continue;
+            }
+            self.stop_proposal_reading(slot, morning);
+            self.save_reading_progress(slot);
+            let state = &mut self.states[slot.idx()];
+            state.stage_state.live = false;
+            let (proposal, stage) = (state.proposal, state.stage_state.stage);
+            // In front of all that waits for the same office.
+            self.stage_queues.rejoin_in_front(proposal, stage, morning);
+        }
+    }
+
+    /// Whether one decides alone in an open stage, and that is no longer whoever was asked.
+    fn has_decider_changed(&self, slot: Slot) -> bool {
+        let (stage, state) = (self.stage(slot), &self.states[slot.idx()]);
+        let is_drawn = self.scenario.panel(stage, state.round).is_some();
+        let asked_another = || {
+            let holder = self.seats.holders(state.stage_state.row, &self.parties.active).next();
+            holder.is_some_and(|(_, party, _)| !state.seats(party))
+        };
+        stage.mechanism.is_alone() && (state.stage_state.electorate.seats == 0 || !is_drawn && asked_another())
+    }
+}
