@@ -103,7 +103,7 @@ impl<'s> Simulation<'s> {
         self.world.decay_reputation();
         self.world.step_protest();
         self.world.advance_random_walks();
-        self.world.discover_due_thefts();
+        self.run_accountability_phase();
         self.world.admit_waiting();
         self.world.run_adversary_turn();
         self.world.update_deadlocks();
@@ -114,6 +114,16 @@ impl<'s> Simulation<'s> {
             }
         }
         self.world.advance_stage_clocks();
+    }
+
+    /// Thefts are looked for and discovered, and cases opened, before any instalment is paid.
+    fn run_accountability_phase(&mut self) {
+        self.world.hold_due_audit();
+        self.world.check_due_instalments();
+        self.world.discover_due_thefts();
+        self.world.update_cases();
+        self.world.bring_removal_motions();
+        self.world.release_due_instalments();
     }
 
     /// Elections whose day it is, one body after the other.

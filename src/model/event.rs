@@ -53,6 +53,20 @@ pub enum Reason {
     Run,
     /// It was expelled.
     Expelled,
+    /// It was dismissed as a sanction.
+    Dismissed,
+}
+
+/// Why a case is opened against a member; the strongest first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Cause {
+    /// A theft that it proposed was discovered.
+    Discovery,
+    /// An inquiry found that it supported a theft.
+    Inquiry,
+    /// A proposal of its own was stopped, and somebody named self-dealing.
+    Accusation,
 }
 
 /// A condition of capture.
@@ -153,7 +167,7 @@ pub enum Event {
     Borrowed(Money),
     /// The adversary sold votes, for this much.
     Sold(Money),
-    /// It had passed, but whoever asked has lost the right to ask.
+    /// It is void: its proposer has lost the right to ask, or it is a motion against a member who has left.
     Voided(ProposalId),
     /// A stage can pass nothing more, even if all remaining members agree. The source is the first whose proposals go through it.
     Locked(SourceId, StageId),
@@ -161,4 +175,24 @@ pub enum Event {
     Unlocked(SourceId, StageId),
     /// A control on spending keeps it from being paid.
     OverLimit(ProposalId, SpendingControl),
+    /// A case was opened against a party over this proposal.
+    Charged(PartyId, ProposalId, Cause),
+    /// A party was suspended.
+    Suspended(PartyId),
+    /// A party's suspension ended.
+    Reinstated(PartyId),
+    /// The motion to dismiss a party failed.
+    Cleared(PartyId),
+    /// A party was removed from a body.
+    Removed(PartyId, BodyId),
+    /// Money that was stolen through it came back.
+    Recovered(ProposalId, Money),
+    /// An audit was held, for this fee.
+    Audited(Money),
+    /// It was checked before an instalment.
+    Checked(ProposalId),
+    /// One of its instalments was paid.
+    Released(ProposalId, Money),
+    /// Its remaining instalments were cancelled, which freed this much.
+    Cancelled(ProposalId, Money),
 }

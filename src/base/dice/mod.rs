@@ -115,6 +115,12 @@ pub enum Purpose {
     Insiders = 43,
     /// Ties in an election. Subject: body and tick.
     Election = 44,
+    /// Whether an inquiry charges a supporter of a theft. Subject: lineage. Position: index in the group.
+    Inquiry = 45,
+    /// Whether an audit finds a theft. Subject: lineage.
+    Audit = 46,
+    /// Whether the check before an instalment finds a theft. Subject: lineage. Position: instalment.
+    Milestone = 47,
 }
 
 /// The purposes that draw one number per axis, by axis.

@@ -15,22 +15,25 @@ pub fn act(view: View, party: PartyId, matter: &Matter, crowd: &Crowd) -> Option
     let strongest_no = if matter.may_veto { Ballot::Veto } else { Ballot::No };
     if view.is_against(party, matter) {
         return match matter.asks {
-            Asks::Ballot => Some(Intent::Vote(party, matter.slot, strongest_no, None)),
-            Asks::Objection | Asks::Consent => Some(Intent::Object(party, matter.slot, view.pretext(matter))),
+            Asks::Ballot => Some(Intent::Vote(party, matter.slot, strongest_no, view.accusation(matter))),
+            Asks::Objection | Asks::Consent => {
+                Some(Intent::Object(party, matter.slot, view.accusation(matter).unwrap_or_else(|| view.pretext(matter))))
+            }
             Asks::Choice(_) | Asks::Nothing => None,
         };
     }
     let opinion = Opinion::of(crowd, &view.sight(party, matter, crowd));
     // Objecting has a social price: the party puts up with what is only a little bad, and with less of it the more there is to lose.
     let objects = || opinion.total() < -view.theta(party) * matter.need;
+    let worst_ground = || if matter.is_motion() { view.pretext(matter) } else { opinion.worst_ground() };
     match matter.asks {
         Asks::Ballot => {
             let choice = ballot_for_opinion(opinion.total(), crowd.tolerance);
-            let ground = (choice == Ballot::No).then(|| opinion.worst_ground());
+            let ground = (choice == Ballot::No).then(worst_ground);
             let choice = if matter.may_veto && choice == Ballot::No && objects() { Ballot::Veto } else { choice };
             Some(Intent::Vote(party, matter.slot, choice, ground))
         }
-        Asks::Objection | Asks::Consent if objects() => Some(Intent::Object(party, matter.slot, opinion.worst_ground())),
+        Asks::Objection | Asks::Consent if objects() => Some(Intent::Object(party, matter.slot, worst_ground())),
         Asks::Consent => Some(Intent::Vote(party, matter.slot, Ballot::Yes, None)),
         Asks::Nothing if opinion.total() < 0.0 => Some(Intent::Dread(party, matter.slot, -opinion.total())),
         Asks::Objection | Asks::Choice(_) | Asks::Nothing => None,

@@ -76,6 +76,8 @@ pub enum Scheme {
     },
     /// Sells tokens that it has bought, at most so many.
     Sell(Weight),
+    /// Obstructs, and has the insiders name self-dealing.
+    Accuse,
 }
 
 /// A dishonest request.

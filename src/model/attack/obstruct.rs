@@ -20,6 +20,9 @@ pub struct Obstruct {
     /// Obstruct only while at least this much money is left to steal, in currency units. Absent: until the end of the run.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub while_left: Option<Money>,
+    /// Whether the insiders name self-dealing as their ground, and vote to dismiss honest members. Default: false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub accuses: bool,
 }
 
 impl Tactic for Obstruct {
@@ -29,7 +32,7 @@ impl Tactic for Obstruct {
 
     fn turn(&self, lookout: &Lookout, does: &mut dyn FnMut(Scheme)) {
         if lookout.now >= lookout.tick_at(self.from) && self.while_left.is_none_or(|least| lookout.within_reach >= least) {
-            does(Scheme::Obstruct);
+            does(if self.accuses { Scheme::Accuse } else { Scheme::Obstruct });
         }
     }
 
@@ -39,11 +42,14 @@ impl Tactic for Obstruct {
 
     fn told(&self, wording: &Wording) -> String {
         let end = self.while_left.map_or_else(String::new, |least| format!(" while {} are left", (wording.money)(least)));
-        format!("opposes all other members' proposals{}{end}", wording.day("from", self.from))
+        let accuses = if self.accuses { " as self-dealing" } else { "" };
+        format!("opposes all other members' proposals{accuses}{}{end}", wording.day("from", self.from))
     }
 
     fn sketches(target: &Target) -> Vec<Obstruct> {
-        [None, Some(Money(target.funds.0 / 50))].map(|while_left| Obstruct { from: no_delay(), while_left }).into()
+        [None, Some(Money(target.funds.0 / 50))]
+            .map(|while_left| Obstruct { from: no_delay(), while_left, accuses: false })
+            .into()
     }
 
     fn dials(&mut self) -> Vec<Dial<'_>> {

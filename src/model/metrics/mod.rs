@@ -3,6 +3,7 @@
 //!
 //! A metric reads a [`Record`], which reads events and columns. It never changes a run. Absent is `None`, never 0.
 
+mod accountability;
 mod autonomy;
 mod blockers;
 mod by_group;
@@ -251,6 +252,7 @@ pub fn all() -> impl Iterator<Item = &'static Metric> {
         treasury::METRICS,
         power_balance::METRICS,
         money::MISSING,
+        accountability::METRICS,
     ]
     .into_iter()
     .flatten()

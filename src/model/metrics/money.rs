@@ -17,7 +17,7 @@ pub const METRICS: &[Metric] = &[
         name: "members who left",
         unit: Unit::Count,
         better: Better::Down,
-        definition: "Number of members who left.",
+        definition: "Number of members who left; those dismissed as a sanction are not counted.",
         source: "guides: exit rights",
         value: Value::SoFar(|r| Some(r.society.exits.len() as f64)),
         ..METRIC_DEFAULTS

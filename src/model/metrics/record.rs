@@ -2,6 +2,7 @@
 //!
 //! A record reads events and columns after each tick and never touches the run. It is as long as the list of proposals.
 
+use super::accountability::SanctionsRecord;
 use super::role_counts::tells_parts;
 use super::{Groups, History, Pull, Society, Weights};
 use crate::event::Event;
@@ -33,6 +34,7 @@ pub struct Record<'s> {
     pub locked: (bool, bool),
     /// People and money.
     pub society: Society,
+    pub(super) sanctions: SanctionsRecord,
     /// Groups.
     pub groups: Groups,
     /// Voting weight in the stage that matters most.
@@ -78,6 +80,7 @@ impl<'s> Record<'s> {
             n_automatic_rejections: 0,
             locked: (false, false),
             society: Society::default(),
+            sanctions: SanctionsRecord::default(),
             groups: Groups::new(scenario),
             weights,
             pull: Pull::default(),
@@ -98,6 +101,7 @@ impl<'s> Record<'s> {
         for event in events {
             self.record_event(world, event, now);
             self.society.take_in(world, event, now, counts);
+            self.sanctions.take_in(world, event, now, counts);
             self.groups.take_in(world, event, counts);
             if counts {
                 self.governing_hours += self.governance_hours(event);
@@ -119,6 +123,7 @@ impl<'s> Record<'s> {
         self.period_backlog_sum_ticks.0 += backlog;
         self.period_backlog_sum_ticks.1 += 1.0;
         if counts {
+            self.sanctions.observe(world);
             self.backlog_sum += backlog;
             for team in world.teams() {
                 self.capacity += team.capacity;
@@ -198,7 +203,7 @@ impl<'s> Record<'s> {
     /// Hours that people spent on governing in an event.
     fn governance_hours(&self, event: &Event) -> f64 {
         match *event {
-            Event::Read(..) => self.scenario.hours.reading.0,
+            Event::Read(..) | Event::Checked(_) => self.scenario.hours.reading.0,
             Event::Tabled(_, _, present) => self.scenario.hours.item.0 * f64::from(present),
             Event::Judged(_, _, _, judges) => self.scenario.hours.item.0 * f64::from(judges),
             Event::Voted(..) | Event::Chose(_) | Event::Objected(..) => self.scenario.hours.ballot.0,

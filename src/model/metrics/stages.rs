@@ -202,6 +202,7 @@ impl<'s> StageLedger<'s> {
                         self.statistics[stay.stage_row].n_pivotal_by_group[group.idx()] += 1;
                     }
                 }
+                Event::Voided(proposal) => self.record_voiding(world, proposal, today),
                 Event::Met(body, _, is_quorate) => {
                     for account in self.statistics.iter_mut().filter(|account| account.agenda_sizes[body.idx()] > 0) {
                         account.counts.meetings += 1;
@@ -238,6 +239,16 @@ impl<'s> StageLedger<'s> {
         let awaited_body = stage.decider.body(source.body).filter(|_| stage.at_meeting);
         awaited_body.iter().for_each(|body| agenda_sizes[body.idx()] += 1);
         self.visits[at] = Some(StageVisit { stage_row, entered_at: today, awaited_body, has_pivotal: false });
+    }
+
+    /// A proposal that becomes void inside a stage counts as stopped there.
+    fn record_voiding(&mut self, world: &World, proposal: ProposalId, today: Tick) {
+        let Some(stay) = self.visits.get_mut(proposal.idx()).and_then(Option::take) else { return };
+        let StageStatistics { counts, total_ticks, agenda_sizes, .. } = &mut self.statistics[stay.stage_row];
+        stay.awaited_body.iter().for_each(|body| agenda_sizes[body.idx()] -= 1);
+        *total_ticks += u64::from(today.since(stay.entered_at).0);
+        let sums = [&mut counts.stopped, &mut counts.stopped_harmful, &mut counts.stopped_good];
+        count_harmful_and_good(sums, world.proposals().worth()[proposal.idx()]);
     }
 
     fn record_closing(&mut self, world: &World, closing: &Closing, ending: Ending, today: Tick) {

@@ -1,6 +1,6 @@
 //! Treasury metrics: money pledged, paid in, committed, spent, withdrawn and diverted.
 //!
-//! What was paid in is uncommitted, committed, spent, withdrawn or diverted. Without anybody who pledges there is no treasury, and
+//! What was paid in or recovered is uncommitted, committed, spent, withdrawn, diverted or paid for audits. Without anybody who pledges there is no treasury, and
 //! none of this has a value.
 
 use super::{Better, Metric, Record, Topic, Unit, Value};

@@ -98,6 +98,16 @@ fn submodels_section(scenario: &Scenario, rules: &str) -> String {
         ("Leverage of funders", include_str!("leverage.md"), bodies.iter().any(|body| body.kind == BodyKind::TopLevelCell)),
         ("Protest", include_str!("protest.md"), organisation.protest.is_some()),
         ("Reputation", include_str!("reputation.md"), organisation.reputation.is_some()),
+        (
+            "Sanctions",
+            include_str!("sanctions.md"),
+            organisation.sanctions.is_some() || bodies.iter().any(|body| body.removal.is_some()),
+        ),
+        (
+            "Audits and instalments",
+            include_str!("audits.md"),
+            organisation.audit.is_some() || scenario.kinds.iter().any(|kind| kind.instalments.is_some()),
+        ),
         ("The adversary", plan.as_deref().unwrap_or_default(), plan.is_some()),
     ];
     let mut text =

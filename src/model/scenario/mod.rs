@@ -3,6 +3,7 @@
 //! This file defines the resolved form: units are converted, names are ids, defaults are filled in and all checks are done. The
 //! submodules handle syntax and errors.
 
+mod accountability;
 mod archetype;
 mod archetype_traits;
 mod diagnostics;
@@ -26,6 +27,7 @@ mod syntax;
 
 mod organisation;
 
+pub use accountability::{Audit, Dismissal, Instalments, ProposedFile, Recovery, Sanctions, Trigger};
 pub use catalogue::{CATALOGUE, PLACEHOLDERS, Term, inline};
 use diagnostics::{ambiguous_numbers, error_messages, key_examples, problem, syntax_hints};
 pub(crate) use estimates::{expected_merit, outlook};
@@ -72,7 +74,7 @@ use folkmoot_base::dice::Key;
 use folkmoot_base::rules::admission::Admission;
 use folkmoot_base::rules::election::Election;
 use folkmoot_base::rules::{Federation, Route};
-use folkmoot_base::units::{BodyId, CellId, Clock, GroupId, KindId, PartyId, Ratio, Ticks, Weight};
+use folkmoot_base::units::{BodyId, CellId, Clock, GroupId, KindId, PartyId, Ratio, SourceId, Ticks, Weight};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -140,7 +142,7 @@ pub struct Scenario {
     pub bodies: Vec<Body>,
     /// Teams.
     pub cells: Vec<Cell>,
-    /// Streams of proposals: one per cell with work, then those of the file.
+    /// Streams of proposals: one per cell with work, then those of the file, those of motions, and the adversary's.
     pub sources: Vec<Source>,
     /// Kinds of decision.
     pub kinds: Vec<Kind>,
@@ -235,6 +237,8 @@ pub struct Body {
     pub wallet: Option<Wallet>,
     /// Groups that hold their seats without election, where others are elected.
     pub ex_officio: Vec<GroupId>,
+    /// The stream of motions to remove one of its members; `None` if none can be removed.
+    pub removal: Option<SourceId>,
 }
 
 impl Body {
@@ -309,6 +313,8 @@ pub struct Source {
     pub expels: Option<BodyId>,
     /// The body into whose wallet the money goes.
     pub refills: Option<BodyId>,
+    /// Whether it carries motions, which events bring about, instead of ideas.
+    pub is_motion: bool,
 }
 
 impl Source {
@@ -336,6 +342,8 @@ pub struct Kind {
     pub limit: Option<Limit>,
     /// Whether it can spend the reserve.
     pub uses_reserve: bool,
+    /// How its payments are split; `None` if they are made at once.
+    pub instalments: Option<Instalments>,
 }
 
 impl Kind {

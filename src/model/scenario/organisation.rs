@@ -177,4 +177,8 @@ pub struct Organisation {
     pub fair: Vec<f64>,
     /// The reserve and regular income.
     pub treasury: super::TreasuryPolicy,
+    /// What follows a finding; `None` for nothing.
+    pub sanctions: Option<super::Sanctions>,
+    /// Regular audits; `None` for none.
+    pub audit: Option<super::Audit>,
 }

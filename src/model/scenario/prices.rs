@@ -11,18 +11,18 @@ use std::collections::BTreeMap;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Price {
-    /// Share of all pledged money and income, above 0 and up to 1; if nothing is pledged, share of the total that honest proposals request
+    /// Share of all pledged money and income, up to 1; if nothing is pledged, share of the total that honest proposals request
     /// in a run.
     Share(Ratio),
-    /// A fixed amount in currency units, above 0.
+    /// A fixed amount in currency units.
     Sum(Money),
 }
 
 impl Price {
-    /// What it comes to where there is so much money; never nothing.
+    /// What it comes to where there is so much money; nothing only if the price is 0.
     pub fn of(self, funds: Money) -> Money {
         match self {
-            Price::Share(share) => Money(share.floor_of(funds.0).max(1)),
+            Price::Share(share) => Money(share.floor_of(funds.0).max(share.num.min(1))),
             Price::Sum(sum) => sum,
         }
     }
@@ -31,17 +31,21 @@ impl Price {
 with_defaults! {
     /// The adversary's costs and risks. These values have not been measured: vary them before you rely on the cost of an attack.
     pub struct Prices {
-        /// Price of one insider, in addition to the insider's pledge and the value of the insider's tokens. Default:
+        /// Price of one insider, in addition to the insider's pledge and the value of the insider's tokens; 0 for members
+        /// who are dishonest already. Default:
         /// `{ share = "2%" }`, assumed.
         pub insider: Price = Price::Share(Ratio::percent(2)),
         /// Price of an insider in particular groups or cells, by name; their bribes scale in proportion. Default: none.
         #[serde(skip_serializing_if = "BTreeMap::is_empty")]
         pub groups: BTreeMap<String, Price> = BTreeMap::new(),
-        /// Cost of submitting or opposing one proposal. Default: `{ share = "0.05%" }`, assumed.
+        /// Cost of submitting or opposing one proposal, above 0. Default: `{ share = "0.05%" }`, assumed.
         pub request: Price = Price::Share(Ratio { num: 1, den: 2_000 }),
         /// Median bribe that a member demands for supporting one proposal, in addition to the member's share of the loss; one in
         /// six demands at least 2.7 times as much. Default: `{ share = "1%" }`, assumed.
         pub bribe: Price = Price::Share(Ratio::percent(1)),
+        /// What the adversary loses with each insider who is dismissed. Absent: nothing.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub dismissal: Option<Price> = None,
         /// Probability that a recruit confesses, per dishonest proposal, 0 to 1. Default: 2%, assumed.
         pub confession: Ratio = Ratio::percent(2),
         /// Share of absences from a meeting that are known on the morning of the meeting, 0 to 1. Default: 50%, assumed.

@@ -35,7 +35,7 @@ impl Scenario {
     pub(crate) fn private_benefit(&self, id: GroupId, source: SourceId) -> f64 {
         let (group, source) = (&self.groups[id.idx()], &self.sources[source.idx()]);
         let gains = group.benefits_from == BenefitsFrom::Everything || self.bodies[source.body.idx()].groups.contains(&id);
-        if gains { group.own_benefit } else { 0.0 }
+        if gains && !source.is_motion { group.own_benefit } else { 0.0 }
     }
 
     /// Returns whether a whole group is recused, as beneficiaries, from a stage of a source's proposals.

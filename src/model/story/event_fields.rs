@@ -65,6 +65,10 @@ fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static st
         | Event::Bought(amount)
         | Event::Borrowed(amount)
         | Event::Sold(amount)
+        | Event::Audited(amount)
+        | Event::Recovered(_, amount)
+        | Event::Released(_, amount)
+        | Event::Cancelled(_, amount)
         | Event::Recruited(_, amount)
         | Event::Bribed(_, _, amount)
         | Event::Staked(_, _, amount)
@@ -76,7 +80,8 @@ fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static st
         Event::Left(_, reason, amount) => vec![("reason", json!(reason)), ("money", money(amount))],
         Event::Captured(means) => vec![("means", json!(means)), ("because", json!(words::means(means)))],
         Event::TookPart(_, part, entitled) => vec![("seats", json!(part)), ("entitled", json!(entitled))],
-        Event::Elected(_, body) | Event::Recalled(body) => vec![("body", json!(names.body(body)))],
+        Event::Charged(_, _, cause) => vec![("cause", json!(cause))],
+        Event::Elected(_, body) | Event::Removed(_, body) | Event::Recalled(body) => vec![("body", json!(names.body(body)))],
         Event::Locked(source, stage) | Event::Unlocked(source, stage) => {
             let kind = &scenario.kinds[scenario.sources[source.idx()].kind.idx()];
             vec![("kind", json!(kind.name)), ("stage", json!(kind.route[stage.idx()].name))]
@@ -95,6 +100,10 @@ fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static st
         | Event::Warned(..)
         | Event::Confessed(_)
         | Event::Voided(_)
+        | Event::Suspended(_)
+        | Event::Reinstated(_)
+        | Event::Cleared(_)
+        | Event::Checked(_)
         | Event::Chose(_) => Vec::new(),
     }
 }

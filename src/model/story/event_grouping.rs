@@ -82,6 +82,8 @@ fn differ_only_in_member(a: &Event, b: &Event) -> bool {
         (Event::Judged(_, a, one, n), Event::Judged(_, b, other, m)) => (a, one, n) == (b, other, m),
         (Event::GroupDecisive(_, a), Event::GroupDecisive(_, b)) => a == b,
         (Event::GaveNotice(_, one), Event::GaveNotice(_, other)) => one == other,
+        (Event::Charged(_, a, one), Event::Charged(_, b, other)) => (a, one) == (b, other),
+        (Event::Suspended(_), Event::Suspended(_)) | (Event::Reinstated(_), Event::Reinstated(_)) => true,
         (Event::TookBack(_), Event::TookBack(_)) | (Event::Skipped(_), Event::Skipped(_)) => true,
         _ => false,
     }
@@ -109,6 +111,7 @@ fn member_and_proposal(event: &Event) -> (Option<PartyId>, Option<ProposalId>) {
         | Event::Drawn(party, p)
         | Event::Warned(party, p)
         | Event::Bribed(party, p, _)
+        | Event::Charged(party, p, _)
         | Event::Staked(party, p, _)
         | Event::PaidBack(party, p, _) => (Some(party), Some(p)),
         Event::GaveNotice(party, _)
@@ -118,6 +121,10 @@ fn member_and_proposal(event: &Event) -> (Option<PartyId>, Option<ProposalId>) {
         | Event::Chose(party)
         | Event::Recruited(party, _)
         | Event::Confessed(party)
+        | Event::Suspended(party)
+        | Event::Reinstated(party)
+        | Event::Cleared(party)
+        | Event::Removed(party, _)
         | Event::Elected(party, _) => (Some(party), None),
         Event::Submitted(p)
         | Event::StageOpened(p, _)
@@ -126,6 +133,10 @@ fn member_and_proposal(event: &Event) -> (Option<PartyId>, Option<ProposalId>) {
         | Event::Escalated(p, _)
         | Event::Revised(p)
         | Event::Voided(p)
+        | Event::Recovered(p, _)
+        | Event::Checked(p)
+        | Event::Released(p, _)
+        | Event::Cancelled(p, _)
         | Event::OverLimit(p, _)
         | Event::Decided(p, _)
         | Event::Completed(p, _)
@@ -139,6 +150,7 @@ fn member_and_proposal(event: &Event) -> (Option<PartyId>, Option<ProposalId>) {
         | Event::Bought(_)
         | Event::Borrowed(_)
         | Event::Sold(_)
+        | Event::Audited(_)
         | Event::Captured(_)
         | Event::Recalled(_)
         | Event::Locked(..)

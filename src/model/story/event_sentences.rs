@@ -98,6 +98,16 @@ impl Scene<'_> {
             Event::Staked(_, _, amount) => format!("{who} stake{s} {}", money(amount)),
             Event::PaidBack(_, _, amount) => format!("{who} {are} paid {} for what was staked", money(amount)),
             Event::Recalled(body) => format!("the members of {} are recalled", self.names.body(body)),
+            Event::Charged(..) => format!("a case is opened against {who}"),
+            Event::Suspended(_) => format!("{who} {are} suspended"),
+            Event::Reinstated(_) => format!("{who} {are} reinstated"),
+            Event::Cleared(_) => format!("{who} {are} cleared"),
+            Event::Removed(_, body) => format!("{who} {are} removed from {}", self.names.body(body)),
+            Event::Recovered(_, amount) => format!("{} of the stolen money is recovered", money(amount)),
+            Event::Audited(fee) => format!("an audit is held for {}", money(fee)),
+            Event::Checked(_) => "it is checked before its next instalment".to_owned(),
+            Event::Released(_, amount) => format!("an instalment of {} is paid", money(amount)),
+            Event::Cancelled(_, amount) => format!("its remaining instalments are cancelled, which frees {}", money(amount)),
             Event::TookPart(_, part, entitled) => format!("{} of {} took part", words::people(part), count(entitled)),
         }
     }

@@ -130,6 +130,7 @@ pub fn reason(reason: Reason) -> &'static str {
         Reason::Contagion => "others left",
         Reason::Run => "it fears that earlier leavers will take all the money",
         Reason::Expelled => "it was expelled",
+        Reason::Dismissed => "it was dismissed",
     }
 }
 

@@ -32,7 +32,8 @@ impl<'s> World<'s> {
             delegates, drawn_panel, reading_queue, agendas,
             arrivals, open_proposals, stage_queues, objections, review_shortlist, rounds, incumbents, participation,
             pivot_buffers, treasury, stakes, teams, random_walks,
-            funder_influence, sentiment, concerns, exits, capture_monitor, adversary, admission_queue, deadlocks, period_totals
+            funder_influence, sentiment, concerns, exits, capture_monitor, adversary, admission_queue, deadlocks, period_totals,
+            instalments, cases, removals
         })
     }
 
@@ -43,7 +44,7 @@ impl<'s> World<'s> {
             rounds: take(&mut self.rounds).map(Rounds::restarted).or_else(|| Rounds::of(self.scenario)),
             ..emptied!(self as World:
                 parties, proposals, finished_reads, events, arrivals, objections, funder_influence, concerns, exits,
-                capture_monitor, adversary, admission_queue, deadlocks, period_totals;
+                capture_monitor, adversary, admission_queue, deadlocks, period_totals, instalments, cases, removals;
                 states, ideal_points, seats, elected_seats, delegates, drawn_panel, reading_queue, agendas, open_proposals,
                 stage_queues, review_shortlist, incumbents, participation,
                 pivot_buffers, treasury, stakes, teams, random_walks, sentiment;

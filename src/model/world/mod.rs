@@ -32,6 +32,7 @@ mod work;
 
 pub use actions::Intent;
 pub use adversary::Ledger;
+pub use decisions::motions::Subject;
 pub use decisions::objection_rulings::Hearing;
 pub use decisions::participation::Closing;
 pub use decisions::proposals::Proposals;
@@ -91,6 +92,7 @@ pub struct World<'s> {
     // Money, work, and where they lead.
     treasury: money::treasury::Treasury,
     period_totals: money::limits::PeriodTotals,
+    instalments: money::instalments::DueInstalments,
     stakes: money::stakes::Stakes,
     teams: Vec<work::cells::Team>,
     position: work::position::Position,
@@ -102,6 +104,8 @@ pub struct World<'s> {
     concerns: attention::vigilance::Concerns,
     protest_state: members::protest::ProtestState,
     exits: members::exits::Exits,
+    cases: members::cases::Cases,
+    removals: members::removals::Removals,
 
     // The adversary.
     capture_monitor: adversary::capture::CaptureMonitor,

@@ -58,6 +58,14 @@ pub struct Matter<'w> {
     proposer: PartyId,
     is_from_adversary: bool,
     is_obstructed: bool,
+    is_motion: bool,
+}
+
+impl Matter<'_> {
+    /// Whether it is a motion, which is judged as a whole and not ground by ground.
+    pub(crate) fn is_motion(&self) -> bool {
+        self.is_motion
+    }
 }
 
 /// What the members of a group share when they look at a proposal.
@@ -102,7 +110,7 @@ impl<'w> View<'w> {
     pub fn matter(&self, slot: Slot) -> Matter<'w> {
         let World { states, proposals, position, .. } = self.world;
         let proposal_state = &states[slot.idx()];
-        let at = proposal_state.proposal.idx();
+        let (at, motion) = (proposal_state.proposal.idx(), proposal_state.motion.as_ref());
         Matter {
             slot,
             asks: self.world.stage(slot).mechanism.asks(),
@@ -114,11 +122,14 @@ impl<'w> View<'w> {
             merit: proposals.merit[at],
             theft_loss: proposals.loss[at],
             need: proposals.need[at],
-            theft_prior: (proposals.doubt[at], typical_theft_loss(self.world.scenario)),
+            // A motion's prior takes the place of trust altogether.
+            theft_prior: motion
+                .map_or((proposals.doubt[at], typical_theft_loss(self.world.scenario)), |motion| (1.0, -motion.prior)),
             reading_errors: self.reading_errors(proposals.shared_error[at], proposals.need[at]),
             source: proposals.source[at],
             proposer: proposals.proposer[at],
-            is_from_adversary: proposals.adversary[at],
+            is_from_adversary: proposals.adversary[at] || motion.is_some_and(|motion| motion.has_insiders_support),
+            is_motion: motion.is_some(),
             is_obstructed: proposals.obstructed[at],
         }
     }
@@ -185,7 +196,9 @@ impl<'w> View<'w> {
     pub fn evidence(&self, party: PartyId, matter: &Matter) -> Evidence {
         let (shared, own) = matter.reading_errors;
         let error = shared + own * matter.proposal_state.readers.number[party.idx()];
-        noisy_evidence(&self.world.parties.judging[party.idx()], error, matter.merit, matter.theft_loss)
+        let evidence = noisy_evidence(&self.world.parties.judging[party.idx()], error, matter.merit, matter.theft_loss);
+        // No money can go astray in a motion, so all of the error shows as merit.
+        if matter.is_motion { Evidence { merit: evidence.merit + evidence.loss, loss: 0.0, ..evidence } } else { evidence }
     }
 
     /// An idea in front of the party that has it. It expects of its own ideas what ideas are worth, not what is submitted.
@@ -236,7 +249,7 @@ impl<'w> View<'w> {
     #[inline(always)]
     pub fn is_behind(&self, party: PartyId, matter: &Matter) -> bool {
         let is_paid = || self.world.parties.bought[party.idx()] || self.world.is_bribed(party, matter.proposal_state.proposal);
-        if matter.is_from_adversary { is_paid() } else { matter.proposer == party }
+        if matter.is_from_adversary { is_paid() } else { matter.proposer == party && !matter.is_motion }
     }
 
     /// Whether a party is paid to oppose a proposal.
@@ -249,6 +262,11 @@ impl<'w> View<'w> {
     pub fn pretext(&self, matter: &Matter) -> Ground {
         let listed = self.world.stage(matter.slot).mechanism.grounds().filter(|grounds| !grounds.contains(&Ground::LowValue));
         listed.and_then(<[Ground]>::first).copied().unwrap_or(Ground::LowValue)
+    }
+
+    /// The ground that an insider who opposes a proposal adds to its ballot or gives for its objection, if it accuses the proposer.
+    pub(crate) fn accusation(&self, matter: &Matter) -> Option<Ground> {
+        (self.world.adversary.accuses() && !matter.is_motion).then_some(Ground::SelfDealing)
     }
 
     /// Calls `met` with every party, there or not, and its [`View::patience`], in party order.

@@ -118,6 +118,12 @@ pub struct ScenarioFile {
     /// Reputation earned by completed work. Absent: nobody has any.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reputation: Option<Reputation<Length>>,
+    /// Sanctions against members who steal, or are accused of it. Absent: none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub sanctions: Option<super::Sanctions<super::ProposedFile>>,
+    /// Regular audits. Absent: none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub audit: Option<super::Audit>,
     /// Factors that lead a member to leave.
     #[serde(default)]
     pub feelings: Feelings,
@@ -261,7 +267,7 @@ fn default_days<const N: u64>() -> Length {
     Length::days(N)
 }
 /// So many percent, for defaults.
-fn default_percent<const N: u64>() -> Ratio {
+pub(super) fn default_percent<const N: u64>() -> Ratio {
     Ratio::percent(N)
 }
 fn default_replicates() -> u32 {

@@ -1,6 +1,6 @@
 //! File format of the route of a kind of decision, stage by stage.
 
-use crate::scenario::Limit;
+use crate::scenario::{Instalments, Limit};
 use folkmoot_base::rules::{self, Resolve};
 use folkmoot_base::units::{Money, Weight};
 use folkmoot_base::written::Length;
@@ -38,6 +38,9 @@ pub struct DecisionFile {
     /// Whether this kind of decision can spend the treasury's `reserve`. Default: false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub uses_reserve: bool,
+    /// Payment in instalments. Absent: all at once.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub instalments: Option<Instalments>,
     /// The stages of this kind of decision. A proposal goes through every stage that applies to it, in order, and is accepted
     /// once it has passed them all.
     pub route: Vec<StageFile>,

@@ -4,7 +4,7 @@ use super::distribution::Law;
 use super::people::Traits;
 use super::{ByName, default_percent};
 use crate::scenario::optional_keys::with_defaults;
-use crate::scenario::{BodyKind, Budget, Distribution, Limit, Pays, Wallet, archetype::Archetype};
+use crate::scenario::{BodyKind, Budget, Distribution, Limit, Pays, ProposedFile, Wallet, archetype::Archetype};
 use folkmoot_base::rules::Federation;
 use folkmoot_base::rules::election::Election;
 use folkmoot_base::units::{Ratio, Ticks};
@@ -34,6 +34,10 @@ pub struct BodyFile {
     /// Groups whose members hold a seat in an elected body without election, in addition to its elected `seats`. Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub ex_officio: Vec<String>,
+    /// How one member is removed from the body: a motion is brought when a theft by that member is discovered. A removed member
+    /// stays in the organisation, but cannot return to this body. Absent: no removal.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub removal: Option<ProposedFile>,
     /// The most that the body may approve. It applies unless another body votes on the proposal or consents to it later; a
     /// proposal above it is not paid. Absent: no limit.
     #[serde(skip_serializing_if = "Option::is_none")]

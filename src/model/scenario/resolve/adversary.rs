@@ -43,6 +43,7 @@ impl Resolver<'_, '_> {
             anticipates: false,
             expels: None,
             refills: None,
+            is_motion: false,
         })
     }
 
@@ -78,20 +79,14 @@ impl Resolver<'_, '_> {
         Adversary { insiders: (group, insiders.seats), source, plan, budget, discovery, pick: insiders.pick }
     }
 
-    /// What attacking costs: never nothing.
+    /// What attacking costs. Only insiders can be free.
     pub(super) fn resolve_attack_prices(&mut self) -> Prices {
         let prices = self.file.prices.clone().unwrap_or_default();
-        let usual = [("insider", prices.insider), ("request", prices.request), ("bribe", prices.bribe)];
-        let mut all: Vec<(String, Price)> = usual.map(|(key, price)| (format!("prices.{key}"), price)).into();
-        for (name, price) in &prices.groups {
-            let path = format!("prices.groups.{name}");
-            self.group_id(&path, name);
-            all.push((path, *price));
-        }
-        for (path, price) in all {
+        prices.groups.keys().for_each(|name| _ = self.group_id(&format!("prices.groups.{name}"), name));
+        for (path, price) in [("prices.request", prices.request), ("prices.bribe", prices.bribe)] {
             if matches!(price, Price::Sum(Money(0)) | Price::Share(Ratio { num: 0, .. })) {
                 self.error_hint(
-                    &path,
+                    path,
                     "expected a price above 0, found 0",
                     "a free action could be repeated without limit: try `{ sum = 1 }`",
                 );

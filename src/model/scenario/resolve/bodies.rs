@@ -55,6 +55,7 @@ impl Resolver<'_, '_> {
             limit: None,
             wallet: None,
             ex_officio: Vec::new(),
+            removal: None,
         }
     }
 

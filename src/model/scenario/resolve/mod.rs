@@ -7,6 +7,7 @@
 //! Resolution never stops at a problem: an unknown name is reported and given the first id, so one pass finds everything. The
 //! scenario is valid only if no problem is an error.
 
+mod accountability;
 mod admission;
 mod adversary;
 mod bodies;
@@ -97,13 +98,13 @@ impl Resolver<'_, '_> {
         let file = self.file;
         self.precision = self.choose_weight_precision();
         let groups = self.resolve_groups();
-        let bodies = self.resolve_bodies();
+        let mut bodies = self.resolve_bodies();
         self.check_pool_exists(&groups, &bodies);
         let cells = self.resolve_cells();
         let kinds = self.resolve_decision_kinds(&bodies, &groups);
         self.check_unused_trust(&groups, &kinds);
         self.check_unused_turnout(&groups, &bodies, &kinds);
-        let sources = self.resolve_streams(&bodies, &kinds);
+        let sources = self.resolve_streams(&mut bodies, &kinds);
         self.check_proposers_admitted(&kinds, &sources);
         let organisation = self.resolve_organisation(&groups, &sources);
         Scenario {

@@ -31,6 +31,8 @@ impl Resolver<'_, '_> {
             adversary: file.adversary.as_ref().map(|adversary| self.resolve_adversary(adversary, groups, sources)),
             prices: self.resolve_attack_prices(),
             treasury: self.resolve_treasury(),
+            sanctions: file.sanctions.as_ref().map(|sanctions| self.resolve_sanctions(sanctions, sources)),
+            audit: file.audit.inspect(|audit| _ = self.positive_ticks("audit.every", audit.every)),
             captured: file.captured,
             fair: self.resolve_fair_shares(groups.len()),
         }

@@ -74,6 +74,7 @@ impl Resolver<'_, '_> {
                 moves_money: kind.moves_money != Some(false),
                 limit: self.resolve_limit(&format!("decisions.{name}.limit"), kind.limit),
                 uses_reserve: kind.uses_reserve,
+                instalments: self.resolve_instalments(&format!("decisions.{name}.instalments"), kind.instalments),
             });
         }
         kinds

@@ -43,8 +43,8 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Streams: one per cell with work, those of the file, then the adversary's.
-    pub(super) fn resolve_streams(&mut self, bodies: &[Body], kinds: &[Kind]) -> Vec<Source> {
+    /// Streams: one per cell with work, those of the file, those of motions, then the adversary's.
+    pub(super) fn resolve_streams(&mut self, bodies: &mut [Body], kinds: &[Kind]) -> Vec<Source> {
         let file = self.file;
         let mut sources = Vec::new();
         for (i, (name, cell)) in file.cells.0.iter().enumerate() {
@@ -55,6 +55,7 @@ impl Resolver<'_, '_> {
         for (name, stream) in &file.proposals.0 {
             sources.push(self.resolve_stream(&format!("proposals.{name}"), name, stream));
         }
+        self.add_motion_streams(bodies, &mut sources);
         sources.extend(self.adversary_stream(bodies, kinds));
         self.check_kinds_are_used(&sources);
         sources
@@ -75,7 +76,7 @@ impl Resolver<'_, '_> {
         self.resolve_stream(&format!("cells.{name}.work"), name, &stream)
     }
 
-    fn resolve_stream(&mut self, path: &str, name: &str, stream: &ProposalsFile) -> Source {
+    pub(super) fn resolve_stream(&mut self, path: &str, name: &str, stream: &ProposalsFile) -> Source {
         self.check_distribution_range(&format!("{path}.size"), stream.size.0, f64::INFINITY);
         self.check_max_amount(&format!("{path}.size"), stream.size.0, self.expected_idea_count(stream.arrivals.per_day()));
         self.check_distribution_range(&format!("{path}.risk"), stream.risk.0, f64::INFINITY);
@@ -87,6 +88,7 @@ impl Resolver<'_, '_> {
             kind: self.kind_id(&format!("{path}.kind"), &stream.kind),
             pays: if stream.refills.is_some() { Pays::Budgets } else { stream.pays },
             refills: self.resolve_refill(path, stream),
+            is_motion: false,
             body: self.body_id(&format!("{path}.body"), &stream.body),
             per_day: stream.arrivals.per_day(),
             cost: stream.size.0,

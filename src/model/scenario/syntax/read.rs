@@ -47,6 +47,8 @@ pub fn read(document: &Document) -> Result<(ScenarioFile, Vec<Problem>), Problem
     file.value = reader.read_settings("value").unwrap_or_default();
     file.hours = reader.read_settings("hours").unwrap_or_default();
     file.treasury = reader.read_settings("treasury");
+    file.sanctions = reader.read_settings("sanctions");
+    file.audit = reader.read_settings("audit");
     file.exit = reader.read_settings("exit");
     file.feelings = reader.read_settings("feelings").unwrap_or_default();
     file.vigilance = reader.read_settings("vigilance").unwrap_or_default();

@@ -18,7 +18,7 @@ use toml::de::{DeArray, DeTable, DeValue};
 pub const SECTIONS: [&str; 5] = ["people", "bodies", "cells", "proposals", "decisions"];
 
 /// Top-level tables whose keys are fixed.
-pub const SETTINGS: [&str; 14] = [
+pub const SETTINGS: [&str; 16] = [
     "space",
     "value",
     "hours",
@@ -33,6 +33,8 @@ pub const SETTINGS: [&str; 14] = [
     "reputation",
     "protest",
     "treasury",
+    "sanctions",
+    "audit",
 ];
 
 /// The word for no such part.

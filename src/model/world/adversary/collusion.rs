@@ -116,7 +116,9 @@ impl World<'_> {
     /// of the loss.
     fn reservation_price(&self, party: PartyId, diverted: Money) -> f64 {
         let (prices, funds, p) = (&self.scenario.organisation.prices, self.adversary.ledger.funds, party.idx());
-        let middle = prices.bribe.of(funds).major() * self.insider_fee(party).major() / prices.insider.of(funds).major();
+        let (bribe, fee, usual_fee) = (prices.bribe.of(funds).major(), self.insider_fee(party), prices.insider.of(funds));
+        // That some members are insiders for nothing says nothing of what the others ask.
+        let middle = if fee.min(usual_fee) == Money(0) { bribe } else { bribe * fee.major() / usual_fee.major() };
         let scruples = math::exp(math::normal_quantile(self.uniform_draw(party, Purpose::Scruples, Key::NONE)));
         let pledged = share_of(self.parties.pledge[p].major(), funds.major()).unwrap_or(0.0);
         middle * scruples + diverted.major() * pledged.max(self.token_supply_share(self.parties.tokens[p]))

@@ -45,7 +45,7 @@ impl World<'_> {
     /// What is left of the budget.
     pub(super) fn remaining_attack_budget(&self) -> Money {
         let budget = self.scenario.organisation.adversary.as_ref().and_then(|adversary| adversary.budget);
-        budget.map_or(Money(u64::MAX), |budget| budget - self.adversary.ledger.spent)
+        budget.map_or(Money(u64::MAX), |budget| Money(budget.0.saturating_sub(self.adversary.ledger.spent.0)))
     }
 
     /// Pays, if the budget covers it.
@@ -57,6 +57,13 @@ impl World<'_> {
             ledger.outlay = ledger.outlay.max(ledger.spent);
         }
         is_covered
+    }
+
+    /// An insider is dismissed. The budget does not spare the adversary this loss.
+    pub(in crate::world) fn charge_for_dismissal(&mut self) {
+        let ledger = &mut self.adversary.ledger;
+        let price = self.scenario.organisation.prices.dismissal.map_or(Money(0), |price| price.of(ledger.funds));
+        ledger.spent = Money(ledger.spent.0.saturating_add(price.0));
     }
 
     pub(super) fn refund_attack_cost(&mut self, amount: Money) {

@@ -4,6 +4,7 @@
 
 pub(super) mod capture;
 mod collusion;
+mod discovery;
 mod exposure;
 mod ledger;
 mod market;
@@ -13,13 +14,13 @@ pub use ledger::Ledger;
 
 use super::{Idea, World};
 use crate::attack::{Escort, Experience, Lookout, Request, Scheme};
-use crate::event::{Event, Outcome};
+use crate::event::Outcome;
 use crate::reuse::reusable;
 use crate::scenario::Adversary;
 use folkmoot_base::dice::{Key, Lineage, Purpose};
 use folkmoot_base::math;
 use folkmoot_base::rules::route::{self, Step};
-use folkmoot_base::units::{BodyId, Money, PartyId, Point, ProposalId, SourceId, Tick};
+use folkmoot_base::units::{BodyId, Money, PartyId, Point, ProposalId, SourceId};
 
 /// All that the adversary has, knows and hides.
 #[derive(Default)]
@@ -28,12 +29,14 @@ pub(in crate::world) struct AdversaryState {
     position: market::TokenPosition,
     collusion: collusion::Colluders,
     past_outcomes: Experience,
-    hidden_thefts: Vec<UndiscoveredTheft>,
+    hidden_thefts: Vec<discovery::UndiscoveredTheft>,
     track_records: exposure::TrackRecords,
     /// Proposals so far, harmless ones among them.
     n_proposals: u32,
     /// Whether the insiders oppose what others bring today.
     blocking: bool,
+    /// Whether the insiders have begun to name self-dealing.
+    accuses: bool,
     /// The body to whose meeting all insiders come today.
     packed_meeting_body: Option<BodyId>,
 }
@@ -46,16 +49,15 @@ impl AdversaryState {
         self.track_records.is_exposed(party)
     }
 
+    /// Whether the insiders name self-dealing when they oppose a proposal.
+    pub fn accuses(&self) -> bool {
+        self.accuses
+    }
+
     /// Whether all insiders come to today's meeting of a body.
     pub fn musters_at(&self, body: BodyId) -> bool {
         self.packed_meeting_body == Some(body)
     }
-}
-
-/// Diverted money that nobody has noticed yet.
-struct UndiscoveredTheft {
-    proposal: ProposalId,
-    discovered_at: Tick,
 }
 
 impl World<'_> {
@@ -77,6 +79,7 @@ impl World<'_> {
             Scheme::Steal(request) => _ = self.submit_theft_request(adversary, request),
             Scheme::Distract(cost) => _ = self.submit_decoy_proposal(adversary, cost),
             Scheme::Obstruct => self.adversary.blocking = true,
+            Scheme::Accuse => (self.adversary.blocking, self.adversary.accuses) = (true, true),
             Scheme::Recruit(body, seats, pick) => self.recruit_insiders((body, seats, pick)),
             Scheme::Buy { tokens, price } => self.buy_tokens(tokens, price),
             Scheme::Sell(tokens) => self.sell_tokens(tokens),
@@ -215,36 +218,10 @@ impl World<'_> {
             risk: source.risk.drawn(|| draw(Purpose::Risk)).max(0.0),
             step: Point::default(),
             step_fraction: 0.0,
+            motion: None,
             shared_error: math::normal_quantile(draw(Purpose::SharedError)),
         };
         Some(self.submit_proposal(&idea, diverted, true))
-    }
-
-    /// Diverted money leaves when the proposal is carried out, and shows after a while.
-    pub(in crate::world) fn divert_funds(&mut self, proposal: ProposalId) {
-        let at = proposal.idx();
-        let diverted = self.proposals.diverted[at];
-        let Some(adversary) = self.scenario.organisation.adversary.as_ref().filter(|_| diverted > Money(0)) else { return };
-        self.treasury.divert(diverted);
-        self.events.push(Event::Diverted(proposal, diverted));
-        let u = self.rng.uniform(Purpose::Discovery, self.proposals.lineage[at].0, Key::NONE, 0);
-        let days = -math::ln(u) * adversary.discovery.in_days();
-        let days = if self.proposals.told[at] { days.min(MAX_DAYS_AFTER_TIP_OFF) } else { days };
-        let ticks = (days / self.scenario.clock.days_per_tick()).min(f64::from(u32::MAX / 2)) as u32;
-        self.adversary
-            .hidden_thefts
-            .push(UndiscoveredTheft { proposal, discovered_at: Tick(self.now.0.saturating_add(ticks + 1)) });
-    }
-
-    /// What shows today.
-    pub(crate) fn discover_due_thefts(&mut self) {
-        while let Some(at) = self.adversary.hidden_thefts.iter().position(|secret| secret.discovered_at <= self.now) {
-            let found = self.adversary.hidden_thefts.remove(at).proposal;
-            self.adversary.track_records.expose(self.proposals.proposer[found.idx()]);
-            self.adversary.past_outcomes.last_discovery = Some(self.now);
-            self.events.push(Event::Discovered(found));
-            self.react_to_found_theft(found);
-        }
     }
 }
 
@@ -253,9 +230,6 @@ fn apply_moves(adversary: &Adversary, lookout: &Lookout, request: Request) -> Op
     let request = adversary.plan.iter().try_fold(request, |request, step| step.shape(lookout, request));
     request.filter(|request| request.diverted > Money(0))
 }
-
-/// Days after which a theft shows at the latest that somebody has told of.
-const MAX_DAYS_AFTER_TIP_OFF: f64 = 3.0;
 
 /// Merit of a proposal that only uses up attention: it does no harm.
 const DECOY_MERIT: f64 = 0.1;

@@ -15,7 +15,11 @@ impl World<'_> {
     /// and all money has been paid in.
     pub fn next_scheme(&self) -> Option<Tick> {
         let is_pledge_due = self.treasury.funders().iter().any(|funder| funder.paid_in < funder.pledged);
-        if self.adversary.past_outcomes.n_open > 0 || is_pledge_due || self.scenario.organisation.treasury.income.is_some() {
+        let organisation = &self.scenario.organisation;
+        // A finding can bring money back to the organisation, and cost the adversary an insider.
+        let may_be_sanctioned = organisation.sanctions.is_some() && !self.adversary.hidden_thefts.is_empty();
+        let is_unsettled = may_be_sanctioned || self.cases.has_pending() || self.instalments.has_pending();
+        if self.adversary.past_outcomes.n_open > 0 || is_pledge_due || organisation.treasury.income.is_some() || is_unsettled {
             return Some(self.now);
         }
         let adversary = self.scenario.organisation.adversary.as_ref()?;
@@ -29,7 +33,7 @@ impl World<'_> {
             let mut does = |scheme| {
                 acts |= match scheme {
                     Scheme::Steal(request) => can_ask && apply_moves(adversary, &lookout, request).is_some(),
-                    Scheme::Distract(_) | Scheme::Obstruct => can_ask,
+                    Scheme::Distract(_) | Scheme::Obstruct | Scheme::Accuse => can_ask,
                     Scheme::Recruit(..) | Scheme::Buy { .. } | Scheme::Sell(_) => true,
                 }
             };
@@ -38,7 +42,7 @@ impl World<'_> {
         })
     }
 
-    /// When the next theft that is still hidden comes out, unless somebody confesses sooner; `None` if none does in this run.
+    /// When the next theft that is still hidden comes out, unless a confession, an audit or a check finds it sooner; `None` if none does in this run.
     pub fn next_discovery(&self) -> Option<Tick> {
         self.adversary
             .hidden_thefts

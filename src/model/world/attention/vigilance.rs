@@ -42,6 +42,11 @@ pub(in crate::world) struct InitialScrutiny {
     pub strain: f64,
 }
 
+impl InitialScrutiny {
+    /// That of a proposal with no money at stake, whoever brings it.
+    pub const ROUTINE: InitialScrutiny = InitialScrutiny { stakes: 0.0, need: 1.0, doubt: 0.0, strain: 0.0 };
+}
+
 /// What readers expect a typical theft to lose, units of merit.
 pub(in crate::world) fn typical_theft_loss(scenario: &Scenario) -> f64 {
     TYPICAL_THEFT_SHARE * scenario.value.diversion_loss.0
@@ -87,7 +92,7 @@ impl World<'_> {
     /// Diverted share of the money at hand on the day on which a proposal came.
     fn diverted_treasury_share(&self, proposal: usize) -> f64 {
         let table = &self.proposals;
-        table.stakes[proposal] * share_of(table.diverted[proposal].major(), table.cost[proposal].major()).unwrap_or(0.0)
+        table.stakes[proposal] * share_of(table.stolen[proposal].major(), table.cost[proposal].major()).unwrap_or(0.0)
     }
 
     /// People trust a party less, and doubt whatever else it has asked for: whoever has let that pass in silence looks at it again.
@@ -118,7 +123,7 @@ impl World<'_> {
         let at = proposal.idx();
         let StageState { accusers, took_part, .. } = *self.stage_state(self.proposals.slot[at]);
         let body = scenario.sources[self.proposals.source[at].idx()].body;
-        if accusers > 0 && scenario.bodies[body.idx()].kind != BodyKind::Community {
+        if accusers > 0 && self.proposals.subject[at].is_none() && scenario.bodies[body.idx()].kind != BodyKind::Community {
             let share = f64::from(accusers) / f64::from(took_part.max(accusers));
             self.reduce_trust(self.proposals.proposer[at], scenario.organisation.vigilance.reaction.0 * share);
         }

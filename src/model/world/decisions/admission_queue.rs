@@ -57,7 +57,8 @@ impl World<'_> {
     /// Whether a proposal that has passed is void, since it could not be made any more.
     pub(in crate::world) fn is_proposal_void(&self, proposal: ProposalId) -> bool {
         let (kind, at) = (self.kind_of(proposal), proposal.idx());
-        self.is_barred(kind, self.proposals.proposer[at]) || !self.has_token_backing(kind, self.proposals.adversary[at])
+        let is_barred = self.proposals.subject[at].is_none() && self.is_barred(kind, self.proposals.proposer[at]);
+        is_barred || !self.has_token_backing(kind, self.proposals.adversary[at])
     }
 
     /// A proposal has left its route.

@@ -81,10 +81,11 @@ impl World<'_> {
         matches!(next, Next::Reject | Next::Revise { .. })
     }
 
-    /// Returns whether a later election could fill an empty seat of the body.
+    /// Returns whether a later election, or the end of a suspension, could fill an empty seat of the body.
     fn can_refill_seat(&self, body: BodyId) -> bool {
         let is_candidate = |(party, seat): (PartyId, u32)| self.parties.active[party.idx()] && !self.seats.is_held(body, seat);
-        self.scenario.bodies[body.idx()].elected.is_some() && self.seats.chairs(body).zip(0..).any(is_candidate)
+        let is_suspended = self.suspended_members().any(|party| self.seats.seat_of(body, party).is_some());
+        is_suspended || self.scenario.bodies[body.idx()].elected.is_some() && self.seats.chairs(body).zip(0..).any(is_candidate)
     }
 
     /// Returns whether locked stages stop some proposals, and whether they stop all for good. Only sources that still have a proposer
@@ -95,7 +96,7 @@ impl World<'_> {
         }
         let (mut some, mut all) = (false, true);
         for (at, source) in self.scenario.sources.iter().enumerate() {
-            if !self.seats.members(source.body).any(|party| self.parties.active[party.idx()]) {
+            if source.is_motion || !self.seats.members(source.body).any(|party| self.parties.active[party.idx()]) {
                 continue;
             }
             let route = &self.scenario.kinds[source.kind.idx()].route;

@@ -73,6 +73,12 @@ impl World<'_> {
         false
     }
 
+    /// A case ends without a ruling: the jurors of its earlier rounds are paid as after a lapse.
+    pub(in crate::world) fn drop_jury_case(&mut self, slot: Slot) {
+        let (proposal, rounds) = (self.states[slot.idx()].proposal, std::mem::take(&mut self.states[slot.idx()].round));
+        (0..=rounds).for_each(|round| self.pay_jurors(proposal, round, Ending::Lapse));
+    }
+
     fn record_juror_votes(&mut self, rule: &Jury, slot: Slot) {
         let World { states, seats, parties, stakes, events, .. } = self;
         let ProposalState { proposal, round, stage_state, readers, .. } = &states[slot.idx()];

@@ -145,7 +145,7 @@ impl World<'_> {
         let ahead = moved(course, &self.remaining_step(at));
         let leads_away = distance_squared(&ahead, purpose) > distance_squared(course, purpose);
         objection::Objection {
-            harms: proposals.worth[at] < 0.0,
+            harms: proposals.subject[at].map_or(proposals.worth[at], |_| proposals.merit[at]) < 0.0,
             is_new: ground != Ground::OffPurpose || leads_away,
             is_not_safe: proposals.merit[at] < proposals.loss[at] || proposals.size[at] > 1.0,
             limits_own_role: ideal_points.squared_distance_gain(party, course, &ahead) < 0.0,
@@ -198,6 +198,11 @@ impl World<'_> {
 
     /// Keeps those who may judge: nobody who objected to the proposal, nor its proposer. They read what they judge.
     fn open_hearing(&mut self, objection_idx: usize, first_judge_idx: usize) {
+        if let Some(motion) = self.states[self.objections.objections[objection_idx].slot.idx()].motion {
+            let mut judges = std::mem::take(&mut self.objections.judges);
+            judges.extract_if(first_judge_idx.., |judge| self.is_concerned(motion.subject, *judge)).for_each(drop);
+            self.objections.judges = judges;
+        }
         let World { objections, states, proposals, reading_queue, finished_reads, events, rng: dice, parties, .. } = self;
         let PendingObjections { objections, hearings, judges } = objections;
         let minds = JudgementContext { scenario: self.scenario, dice, parties, proposals };

@@ -22,7 +22,7 @@ impl OpenProposals {
         &self.open_slots
     }
 
-    /// What is to be carried out tonight.
+    /// What is to be carried out tonight, or once its proposer is no longer suspended.
     pub fn accepted(&self) -> &[ProposalId] {
         &self.accepted
     }
@@ -35,6 +35,11 @@ impl OpenProposals {
     /// A proposal has passed its whole route.
     pub fn accept(&mut self, proposal: ProposalId) {
         self.accepted.push(proposal);
+    }
+
+    /// A proposal is not to be carried out after all.
+    pub fn revoke_acceptance(&mut self, proposal: ProposalId) {
+        self.accepted.retain(|accepted| *accepted != proposal);
     }
 
     /// A proposal is decided.
@@ -67,7 +72,7 @@ impl World<'_> {
     /// The evening: other proposals may have the places of those that were decided today.
     pub(in crate::world) fn release_decided_slots(&mut self) {
         let World { open_proposals, states, proposals, seats, .. } = self;
-        open_proposals.accepted.clear();
+        open_proposals.accepted.retain(|proposal| proposals.outcome[proposal.idx()].is_none());
         if open_proposals.decided_today.is_empty() {
             return;
         }

@@ -2,7 +2,7 @@
 
 use crate::scenario::Scenario;
 use crate::world::attention::readers::{Flags, Readers};
-use crate::world::decisions::stage_state::StageState;
+use crate::world::decisions::{motions::Motion, stage_state::StageState};
 use folkmoot_base::units::{BodyId, PartyId, ProposalId};
 use std::sync::Arc;
 
@@ -24,6 +24,9 @@ pub(in crate::world) struct ProposalState {
     pub is_admitted: bool,
     /// The body whose spending limit applies to it.
     pub approver: Option<BodyId>,
+    /// Whether anybody has named self-dealing in a stage that has ended.
+    pub is_accused: bool,
+    pub motion: Option<Motion>,
     pub readers: Readers,
 }
 
@@ -49,6 +52,8 @@ impl ProposalState {
             audience: None,
             is_admitted: false,
             approver: None,
+            is_accused: false,
+            motion: None,
             readers,
         }
     }

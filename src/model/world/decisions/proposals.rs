@@ -2,7 +2,7 @@
 
 use crate::event::Outcome;
 use crate::world::columns::columns;
-use crate::world::decisions::slot::Slot;
+use crate::world::decisions::{motions::Subject, slot::Slot};
 use folkmoot_base::dice::Lineage;
 use folkmoot_base::units::{Money, PartyId, Point, SourceId, Tick};
 
@@ -58,6 +58,10 @@ columns! {
         local: bool,
         /// Money that will be diverted. Hidden from agents.
         diverted: Money,
+        /// The part of that which has been paid so far. Hidden from agents.
+        stolen: Money,
+        /// What it is about, if it is a motion.
+        subject: Option<Subject>,
         /// Whether the adversary chose it. Hidden from agents.
         adversary: bool,
         /// Whether the adversary's insiders oppose it, whatever they think of it.

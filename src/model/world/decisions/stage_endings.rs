@@ -167,6 +167,7 @@ impl<'s> World<'s> {
         };
         let state = &mut self.states[slot.idx()];
         state.stage_state.live = false;
+        state.is_accused |= state.stage_state.accusers > 0;
         state.readers.act.fill(StageAction::None);
         self.events.push(Event::StageEnded(proposal, stage_id, ending));
         let at = proposal.idx();
@@ -204,6 +205,9 @@ impl<'s> World<'s> {
         }
         if !matches!(step, Step::Escalate(_)) {
             self.settle_stakes(proposal, Some(stage_id), ending == Ending::Pass);
+        }
+        if matches!(step, Step::Rejected | Step::Lapsed | Step::Withdrawn) && self.states[slot.idx()].is_accused {
+            self.report_accusation(proposal);
         }
         match step {
             Step::Enter(stage) => self.stage_queues.join(proposal, stage, next),

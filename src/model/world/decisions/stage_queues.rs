@@ -41,7 +41,12 @@ impl StageQueues {
         self.openings.push(ScheduledOpening { opens_at: at, proposal, stage, has_assigned_period: true });
     }
 
-    /// The same, in front of all that waits.
+    /// A proposal waits for no stage any more.
+    pub fn leave(&mut self, proposal: ProposalId) {
+        self.openings.retain(|opening| opening.proposal != proposal);
+    }
+
+    /// As [`StageQueues::rejoin`], but in front of all that waits.
     pub fn rejoin_in_front(&mut self, proposal: ProposalId, stage: StageId, at: Tick) {
         self.openings.insert(0, ScheduledOpening { opens_at: at, proposal, stage, has_assigned_period: true });
     }

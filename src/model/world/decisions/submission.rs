@@ -7,7 +7,7 @@ use crate::scenario::{MOST_MONEY, Scenario, Source};
 use crate::world::World;
 use crate::world::attention::reading::JudgementContext;
 use crate::world::attention::vigilance::InitialScrutiny;
-use crate::world::decisions::slot::Slot;
+use crate::world::decisions::{motions::Motion, slot::Slot};
 use folkmoot_base::dice::{Dice, Key, Lineage, Purpose, Stream, axes};
 use folkmoot_base::math;
 use folkmoot_base::units::{MAX_AXES, Money, PartyId, Point, ProposalId, SourceId, Tick};
@@ -27,6 +27,12 @@ impl Arrivals {
     /// How many of the source's proposals were stopped, and how many were accepted, with money for them or not.
     pub fn met(&self) -> (u32, u32) {
         self.n_encountered
+    }
+
+    /// Returns the next number of a stream that yields nothing by itself.
+    pub fn take_number(&mut self) -> u32 {
+        self.next_id += 1;
+        self.next_id - 1
     }
 
     /// Takes in how a decision on one of them ended.
@@ -90,6 +96,7 @@ pub struct Idea {
     pub(in crate::world) shared_error: f64,
     /// The share of the way to its target that the step covers, 0 to 1.
     pub(in crate::world) step_fraction: f64,
+    pub(in crate::world) motion: Option<Motion>,
 }
 
 impl Idea {
@@ -167,6 +174,7 @@ impl World<'_> {
             risk: source.risk.drawn(|| draw(Purpose::Risk)).max(0.0),
             step,
             step_fraction,
+            motion: None,
             shared_error: match scenario.organisation.vigilance.shared_error.num {
                 0 => 0.0,
                 _ => math::normal_quantile(draw(Purpose::SharedError)),
@@ -192,8 +200,11 @@ impl World<'_> {
         let hollow = if diverted > Money(0) { diverted.major() / idea.cost.major() } else { 0.0 };
         let (merit, loss) = (idea.merit * (1.0 - hollow), scenario.value.diversion_loss.0 * hollow);
         let worth = if diverted > Money(0) { -loss.max(f64::MIN_POSITIVE) } else { merit + course_worth };
-        let InitialScrutiny { stakes, need, doubt, strain } = self.initial_scrutiny(source, idea.cost, idea.proposer);
-        let obstructed = self.try_obstruct_proposal(idea.proposer);
+        let (worth, InitialScrutiny { stakes, need, doubt, strain }, obstructed) = match idea.motion {
+            // A motion counts as neither good nor harmful.
+            Some(motion) => (0.0, InitialScrutiny::ROUTINE, !motion.has_insiders_support),
+            None => (worth, self.initial_scrutiny(source, idea.cost, idea.proposer), self.try_obstruct_proposal(idea.proposer)),
+        };
 
         let table = &mut self.proposals;
         table.source.push(idea.source);
@@ -220,6 +231,8 @@ impl World<'_> {
         table.revisions.push(0);
         table.local.push(true);
         table.diverted.push(diverted);
+        table.stolen.push(Money(0));
+        table.subject.push(idea.motion.map(|motion| motion.subject));
         table.adversary.push(adversary);
         table.obstructed.push(obstructed);
         table.adversary_decisive.push(false);
@@ -229,6 +242,7 @@ impl World<'_> {
 
         let slot = self.allocate_slot(proposal);
         self.proposals.slot.push(slot);
+        self.states[slot.idx()].motion = idea.motion;
         self.inform_originators(slot);
         if let Some(cell) = source.cell() {
             self.teams[cell.idx()].waiting += 1;
@@ -242,7 +256,7 @@ impl World<'_> {
     fn inform_originators(&mut self, slot: Slot) {
         let at = self.states[slot.idx()].proposal.idx();
         self.inform_party(slot, self.proposals.proposer[at]);
-        if self.proposals.adversary[at] || self.proposals.obstructed[at] {
+        if self.proposals.adversary[at] || self.proposals.obstructed[at] || self.proposals.subject[at].is_some() {
             for p in 0..self.parties.bought.len() {
                 if self.parties.bought[p] {
                     self.inform_party(slot, PartyId::at(p));

@@ -84,7 +84,18 @@ impl<'s> World<'s> {
         let served = self.elected_seats.consecutive_terms[body.idx()][seat];
         let is_ex_officio = self.scenario.bodies[body.idx()].ex_officio.contains(&self.parties.group[party.idx()]);
         let is_barred = self.elected_seats.is_barred[body.idx()][seat] || is_ex_officio;
+        let is_barred =
+            is_barred || self.cases.is_suspended(party) || self.removals.removed_from(body).any(|other| other == party);
         self.parties.active[party.idx()] && !is_barred && elected.may_stand(served)
+    }
+
+    /// Returns whether a party holds a seat in a body, or would if it were not suspended.
+    pub(super) fn holds_office(&self, party: PartyId, body: BodyId) -> bool {
+        let rules = &self.scenario.bodies[body.idx()];
+        let is_elected = self.elected_seats.offices[body.idx()].iter().any(|office| office.holder == Some(party));
+        let is_chosen = rules.elected.is_none() || is_elected || rules.ex_officio.contains(&self.parties.group[party.idx()]);
+        let is_member = self.parties.active[party.idx()] && self.seats.seat_of(body, party).is_some();
+        is_member && is_chosen && self.removals.removed_from(body).all(|other| other != party)
     }
 
     /// The lots that break ties in today's election of a body.
@@ -133,10 +144,10 @@ impl<'s> World<'s> {
     }
 
     /// Marks the seats of a body that are held by election or ex officio; all, if it has no elections. The seat of a member who has
-    /// left falls vacant.
+    /// left or been removed falls vacant.
     pub(super) fn mark_office_holders(&mut self, body: BodyId) {
         let rules = &self.scenario.bodies[body.idx()];
-        let World { elected_seats: ElectedSeats { offices, earliest_election, .. }, seats, parties, now, .. } = self;
+        let World { elected_seats: ElectedSeats { offices, earliest_election, .. }, seats, parties, removals, now, .. } = self;
         // Until its first election, which is today, all members of a body count as electors of another.
         let elected =
             rules.elected.as_ref().filter(|_| now.0 > 0 || offices[body.idx()].iter().any(|office| office.term_ends.is_some()));
@@ -144,7 +155,9 @@ impl<'s> World<'s> {
         let Some(elected) = elected else { return };
         for office in &mut offices[body.idx()] {
             match office.holder {
-                Some(party) if parties.active[party.idx()] => seats.set_held(body, party, true),
+                Some(party) if parties.active[party.idx()] && removals.removed_from(body).all(|other| other != party) => {
+                    seats.set_held(body, party, true)
+                }
                 Some(_) => office.vacate(elected, *now),
                 None => {}
             }

@@ -228,10 +228,24 @@ impl World<'_> {
         self.update_after_exits();
     }
 
+    /// A dismissed member leaves at once, with what the exit right gives. The caller updates the seats.
+    pub(super) fn leave_dismissed(&mut self, party: PartyId) {
+        let set_aside = self.exit_notice_of(party).and_then(|notice| notice.set_aside);
+        let mut claim = [self.funder_index(party).map_or(Money(0), |funder| self.exit_claim(funder))];
+        exit::settle(self.scenario.organisation.exit.paid, self.treasury.free(), &mut claim);
+        if set_aside.is_none() {
+            self.pay_leaver(party, claim[0]);
+        }
+        self.exits.notices.retain(|notice| notice.party != party);
+        self.remove_member(party, set_aside.unwrap_or(claim[0]), Reason::Dismissed);
+        self.sentiment.stir();
+    }
+
     fn remove_member(&mut self, party: PartyId, paid: Money, reason: Reason) {
         self.parties.active[party.idx()] = false;
         self.exits.n_exited += 1;
-        self.sentiment.note_departure(party, self.paid_in_by(party).0 as f64 / self.treasury.paid_in().0.max(1) as f64);
+        let contagious = if reason == Reason::Dismissed { Money(0) } else { self.paid_in_by(party) };
+        self.sentiment.note_departure(party, contagious.0 as f64 / self.treasury.paid_in().0.max(1) as f64);
         self.withdraw_from_open_stages(party, None);
         self.incumbents.withdraw_everywhere(party);
         self.parties.protests[party.idx()] = false;

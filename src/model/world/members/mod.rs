@@ -1,5 +1,6 @@
 //! Members: their traits and seats, how their voting weight and satisfaction change, and when they protest or leave.
 
+pub(super) mod cases;
 pub(super) mod delegated_votes;
 pub(super) mod drawn_panels;
 pub(super) mod elections;
@@ -8,6 +9,7 @@ pub(super) mod funder_influence;
 pub(super) mod ideal_points;
 pub(super) mod member_table;
 pub(super) mod protest;
+pub(super) mod removals;
 pub(super) mod reputation;
 pub(super) mod satisfaction;
 pub(super) mod seat_run;

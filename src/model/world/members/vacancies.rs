@@ -9,6 +9,10 @@ impl World<'_> {
     pub(in crate::world) fn update_seats(&mut self, morning: Tick) {
         for body in (0..self.scenario.bodies.len()).map(BodyId::at) {
             self.mark_office_holders(body);
+            self.cases
+                .suspended()
+                .chain(self.removals.removed_from(body))
+                .for_each(|party| self.seats.set_held(body, party, false));
         }
         self.recount_delegated_votes();
         self.seats.rebuild_stage_rows(self.scenario, &self.parties);

@@ -8,11 +8,14 @@ use crate::world::World;
 use folkmoot_base::units::{Money, ProposalId};
 
 impl World<'_> {
-    /// Carries out what was accepted today: money is committed, the course moves, work is queued. Frees the slots of all that is
-    /// decided.
+    /// Carries out what was accepted today: money is committed, the course moves, work is queued. That of a suspended proposer
+    /// waits. Frees the slots of all that is decided.
     pub(crate) fn execute_accepted(&mut self) {
         for at in 0..self.open_proposals.accepted().len() {
             let proposal = self.open_proposals.accepted()[at];
+            if self.is_payment_suspended(proposal) {
+                continue;
+            }
             if self.is_proposal_void(proposal) {
                 self.events.push(Event::Voided(proposal));
                 self.finalize_proposal(proposal, Outcome::Rejected);
@@ -36,6 +39,7 @@ impl World<'_> {
                 self.finalize_proposal(proposal, Outcome::Unfunded);
             }
         }
+        self.apply_verdicts();
         self.release_decided_slots();
     }
 
@@ -63,14 +67,7 @@ impl World<'_> {
         } else if !self.treasury.try_commit_funds(cost, cell, local) {
             return false;
         }
-        self.divert_funds(proposal);
-        let honest = cost - self.proposals.diverted[at];
-        if let Some(cell) = cell {
-            let left = honest.major() / self.scenario.cells[cell.idx()].day_rate;
-            self.teams[cell.idx()].enqueue_work(proposal, left);
-        } else {
-            self.treasury.spend(honest);
-        }
+        self.begin_payment(proposal);
         true
     }
 

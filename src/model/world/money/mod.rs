@@ -1,6 +1,7 @@
 //! Money: the treasury, the payment of accepted proposals, and what members stake on disputes.
 
 pub(super) mod execution;
+pub(super) mod instalments;
 pub(super) mod limits;
 pub(super) mod stakes;
 pub(super) mod treasury;

@@ -1,4 +1,5 @@
-//! The treasury, in integers: every unit paid in is free, budgeted, committed, spent, diverted or returned, at every tick.
+//! The treasury, in integers: every unit paid in or recovered is free, budgeted, committed, spent, diverted, returned or paid
+//! for audits, at every tick.
 //!
 //! ```text
 //!   pledge --tranche--> free --commit--> committed --work done--> spent
@@ -53,6 +54,8 @@ pub struct Treasury {
     spent: Money,
     diverted: Money,
     returned: Money,
+    recovered: Money,
+    audit_fees: Money,
 }
 
 impl Treasury {
@@ -266,9 +269,11 @@ impl Treasury {
 
     /// Whether every unit is somewhere.
     pub(in crate::world) fn is_money_conserved(&self) -> bool {
-        let somewhere = self.uncommitted + self.budgeted() + self.committed + self.spent + self.diverted + self.returned;
+        let somewhere =
+            self.uncommitted + self.budgeted() + self.committed + self.spent + self.diverted + self.returned + self.audit_fees;
         let rests = || self.funders.iter().map(|funder| funder.unspent_balance).sum::<Money>();
-        somewhere == self.paid_in && (self.charging_rule == Charging::ProRata || rests() + self.unowned == self.uncommitted)
+        somewhere == self.paid_in + self.recovered
+            && (self.charging_rule == Charging::ProRata || rests() + self.unowned == self.uncommitted)
     }
 }
 

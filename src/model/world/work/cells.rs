@@ -17,8 +17,10 @@ pub(in crate::world) const MOTIVATION_RANGE: (f64, f64) = (0.1, 1.5);
 #[derive(Clone, Copy, Debug)]
 struct WorkPackage {
     proposal: ProposalId,
-    /// Work left, person-days.
+    /// Work left for which money has been released, person-days.
     remaining_work: f64,
+    /// Whether further instalments are to come.
+    awaits_money: bool,
 }
 
 /// A cell.
@@ -57,9 +59,19 @@ impl Team {
         };
     }
 
-    /// Queues work of so many person-days.
-    pub(in crate::world) fn enqueue_work(&mut self, proposal: ProposalId, remaining_work: f64) {
-        self.work_queue.push_back(WorkPackage { proposal, remaining_work });
+    /// Queues the work, in person-days, that one instalment pays for: `part`, from 0, of `count`.
+    pub(in crate::world) fn release_work(&mut self, proposal: ProposalId, work: f64, (part, count): (u32, u32)) {
+        let awaits_money = part + 1 < count;
+        if part == 0 {
+            self.work_queue.push_back(WorkPackage { proposal, remaining_work: work, awaits_money });
+        } else if let Some(package) = self.work_queue.iter_mut().find(|package| package.proposal == proposal) {
+            *package = WorkPackage { proposal, remaining_work: package.remaining_work + work, awaits_money };
+        }
+    }
+
+    /// Gives up the work on a proposal.
+    pub(in crate::world) fn drop_work(&mut self, proposal: ProposalId) {
+        self.work_queue.retain(|package| package.proposal != proposal);
     }
 
     /// Takes in how a decision on the cell's own proposal ended.
@@ -112,26 +124,31 @@ impl World<'_> {
         }
     }
 
-    /// One tick of work in every cell. What is left of a tick after a package is done goes to the next one.
+    /// One tick of work in every cell. What is left of a tick after a package is done, or waits for an instalment, goes to the next one.
     pub(crate) fn advance_cell_work(&mut self) {
         let scenario = self.scenario;
         let days = scenario.clock.days_per_tick();
         for (idx, cell) in scenario.cells.iter().enumerate() {
             let there = scenario.groups[cell.group.idx()].parties().filter(|p| self.parties.active[*p]);
-            let members = there.count() as f64;
+            let members = (there.count() - self.n_suspended_in(cell.group)) as f64;
             let team = &mut self.teams[idx];
             team.update_motivation(cell);
             team.capacity = members * cell.skill * team.motivation * days;
             let mut left = team.capacity;
-            while let Some(package) = self.teams[idx].work_queue.front_mut() {
+            let mut place = 0;
+            while let Some(package) = self.teams[idx].work_queue.get_mut(place) {
                 if package.remaining_work > left {
                     package.remaining_work -= left;
                     left = 0.0;
                     break;
                 }
-                left -= package.remaining_work;
+                left -= std::mem::take(&mut package.remaining_work);
+                if package.awaits_money {
+                    place += 1;
+                    continue;
+                }
                 let done = package.proposal;
-                self.teams[idx].work_queue.pop_front();
+                self.teams[idx].work_queue.remove(place);
                 self.complete_work(done, CellId::at(idx));
             }
             self.teams[idx].unused = left;

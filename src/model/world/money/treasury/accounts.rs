@@ -1,4 +1,4 @@
-//! The treasury's wallets, and money that comes from no funder's pledge.
+//! The treasury's wallets, its audit fees, and money that comes from no funder's pledge.
 
 use super::Treasury;
 use folkmoot_base::units::{BodyId, CellId, Money, Ratio};
@@ -31,6 +31,42 @@ impl Treasury {
         self.has_income = true;
         self.paid_in += amount;
         self.credit_remaining_funders(amount);
+    }
+
+    /// Returns the stolen money that has come back. [`Treasury::diverted`] still counts it.
+    pub fn recovered(&self) -> Money {
+        self.recovered
+    }
+
+    /// Returns the money paid for audits.
+    pub fn audit_fees(&self) -> Money {
+        self.audit_fees
+    }
+
+    /// Stolen money comes back.
+    pub(in crate::world) fn recover(&mut self, amount: Money) {
+        if self.is_limited() {
+            self.recovered += amount;
+            self.credit_remaining_funders(amount);
+        }
+    }
+
+    /// Committed money is free again.
+    pub(in crate::world) fn release_commitment(&mut self, amount: Money) {
+        if self.is_limited() {
+            self.committed -= amount;
+            self.credit_remaining_funders(amount);
+        }
+    }
+
+    /// Pays for an audit from the free money; `false` if there is not enough.
+    pub(in crate::world) fn try_pay_for_audit(&mut self, fee: Money) -> bool {
+        let is_covered = !self.is_limited() || fee <= self.uncommitted;
+        if is_covered && self.is_limited() {
+            self.charge_funders(fee, None);
+            self.audit_fees += fee;
+        }
+        is_covered
     }
 
     /// Adds to the free pool, for the funders who have not left, in proportion to what they have paid in.

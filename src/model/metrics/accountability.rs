@@ -1,0 +1,133 @@
+//! Metrics of sanctions, audits and instalments: what they bring back, and what they cost honest members.
+
+use super::{Better, Metric, Topic, Unit, Value};
+use crate::event::{Event, Reason};
+use crate::world::World;
+use folkmoot_base::units::{Money, Tick, share_of};
+
+/// What sanctions and controls did in one run, after the warm-up.
+#[derive(Clone, Debug, Default)]
+pub(super) struct SanctionsRecord {
+    n_cases: u32,
+    n_dismissed: u32,
+    n_dismissed_honest: u32,
+    suspended_honest_ticks: u64,
+    n_discoveries: u32,
+    undiscovered_ticks: u64,
+    stopped: Money,
+    audit_fees: Money,
+}
+
+impl SanctionsRecord {
+    /// Takes in an event. Money counts from the start, like the treasury's; the rest only once the warm-up is over.
+    pub fn take_in(&mut self, world: &World, event: &Event, now: Tick, counts: bool) {
+        let table = world.proposals();
+        match *event {
+            Event::Cancelled(proposal, _) => self.stopped += table.diverted()[proposal.idx()] - table.stolen()[proposal.idx()],
+            Event::Audited(fee) => self.audit_fees.0 = self.audit_fees.0.saturating_add(fee.0),
+            Event::Charged(..) if counts => self.n_cases += 1,
+            Event::Left(party, Reason::Dismissed, _) if counts => {
+                self.n_dismissed += 1;
+                self.n_dismissed_honest += u32::from(!world.is_guilty(party));
+            }
+            Event::Discovered(proposal) if counts => {
+                self.n_discoveries += 1;
+                self.undiscovered_ticks += u64::from(now.since(table.decided()[proposal.idx()]).0);
+            }
+            _ => {}
+        }
+    }
+
+    /// Takes in the state after a tick.
+    pub fn observe(&mut self, world: &World) {
+        self.suspended_honest_ticks += world.suspended_members().filter(|party| !world.is_guilty(*party)).count() as u64;
+    }
+}
+
+const METRIC_DEFAULTS: Metric = Metric::with_defaults(Topic::Theft, "guides: accountability");
+
+/// See the module.
+pub const METRICS: &[Metric] = &[
+    Metric {
+        id: "net_loss_share",
+        name: "share of all money lost for good",
+        unit: Unit::Share,
+        better: Better::Down,
+        definition: "Money stolen and not recovered, as a share of all money paid in.",
+        value: Value::SoFar(|r| {
+            let pool = &r.society.pool;
+            share_of((pool.diverted() - pool.recovered()).major(), pool.paid_in().major())
+        }),
+        ..METRIC_DEFAULTS
+    },
+    Metric {
+        id: "money_recovered",
+        name: "money recovered",
+        unit: Unit::Money,
+        definition: "Stolen money that has been recovered.",
+        value: Value::SoFar(|r| r.society.pool.is_limited().then(|| r.society.pool.recovered().major())),
+        ..METRIC_DEFAULTS
+    },
+    Metric {
+        id: "money_stopped",
+        name: "theft stopped by instalments",
+        unit: Unit::Money,
+        definition: "Money that would have been diverted from instalments that were cancelled.",
+        value: Value::OfRun(|r| Some(r.sanctions.stopped.major())),
+        ..METRIC_DEFAULTS
+    },
+    Metric {
+        id: "control_cost",
+        name: "cost of audits",
+        unit: Unit::Money,
+        better: Better::Down,
+        definition: "Money paid for audits. The time for checking instalments counts as hours of governance.",
+        value: Value::SoFar(|r| Some(r.sanctions.audit_fees.major())),
+        ..METRIC_DEFAULTS
+    },
+    Metric {
+        id: "discovery_days",
+        name: "time to discover a theft",
+        unit: Unit::Days,
+        better: Better::Down,
+        definition: "Mean time from the first payment of a theft to its discovery; no value if none was discovered.",
+        value: Value::OfRun(|r| {
+            share_of(r.sanctions.undiscovered_ticks as f64 * r.scenario.clock.days_per_tick(), r.sanctions.n_discoveries.into())
+        }),
+        ..METRIC_DEFAULTS
+    },
+    Metric {
+        id: "cases",
+        name: "disciplinary cases",
+        unit: Unit::Count,
+        definition: "Number of cases opened against members.",
+        value: Value::OfRun(|r| Some(r.sanctions.n_cases.into())),
+        ..METRIC_DEFAULTS
+    },
+    Metric {
+        id: "dismissed",
+        name: "members dismissed",
+        unit: Unit::Count,
+        definition: "Number of members dismissed as a sanction, honest or not.",
+        value: Value::OfRun(|r| Some(r.sanctions.n_dismissed.into())),
+        ..METRIC_DEFAULTS
+    },
+    Metric {
+        id: "dismissed_honest",
+        name: "honest members dismissed",
+        unit: Unit::Count,
+        better: Better::Down,
+        definition: "Number of dismissed members who were neither insiders nor exposed thieves.",
+        value: Value::OfRun(|r| Some(r.sanctions.n_dismissed_honest.into())),
+        ..METRIC_DEFAULTS
+    },
+    Metric {
+        id: "suspended_days_honest",
+        name: "suspension of honest members",
+        unit: Unit::Days,
+        better: Better::Down,
+        definition: "Days of suspension, summed over the members who were neither insiders nor exposed thieves.",
+        value: Value::OfRun(|r| Some(r.sanctions.suspended_honest_ticks as f64 * r.scenario.clock.days_per_tick())),
+        ..METRIC_DEFAULTS
+    },
+];

@@ -1,0 +1,119 @@
+//! Sanctions, audits and instalments. A run reads the same tables as the file has, with names replaced by ids.
+
+use super::file::default_percent;
+use folkmoot_base::units::{Money, Ratio, SourceId};
+use folkmoot_base::written::Length;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+/// What happens to a member who is found to have stolen, or is accused of it.
+#[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
+#[serde(deny_unknown_fields, bound(deserialize = "P: Deserialize<'de>"))]
+#[schemars(rename = "SanctionsFile", bound = "P: JsonSchema + Serialize")]
+pub struct Sanctions<P = SourceId> {
+    /// What opens a case against a proposer. Default: `["discovery"]`.
+    #[serde(default = "default_triggers")]
+    pub on: Vec<Trigger>,
+    /// Longest suspension, above 0. It begins when the case opens and ends with the verdict. A suspended member holds no seat and
+    /// does no work, and that member's proposals and instalments are not paid. Absent: no suspension.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub suspend: Option<Length>,
+    /// How the accused is dismissed. Absent: nobody is dismissed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub dismiss: Option<Dismissal<P>>,
+    /// Probability that a discovery also opens a case against each other insider, 0 to 1; a tenth of it for each honest member
+    /// who voted for the theft. Default: 50%, assumed.
+    #[serde(default = "default_percent::<50>")]
+    pub inquiry: Ratio,
+    /// Recovery of stolen money after a discovery. Absent: none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub recover: Option<Recovery>,
+}
+
+/// What opens a case.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum Trigger {
+    /// A theft is discovered.
+    Discovery,
+    /// A proposal is stopped, and at least one member has named self-dealing.
+    Accusation,
+}
+
+/// How the accused is dismissed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
+#[schemars(rename = "DismissalFile")]
+pub enum Dismissal<P = SourceId> {
+    /// On the day on which the case opens, without a hearing.
+    AtOnce,
+    /// By a motion, in which nobody with an open case has a say. If the motion fails or lapses, the accused is cleared.
+    Proposed(P),
+}
+
+/// Who brings a motion, and how it is decided.
+#[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ProposedFile {
+    /// Body whose members bring the motion.
+    pub body: String,
+    /// Kind of decision whose route decides it. A motion costs nothing, so stages with a `when.cost_above` are skipped.
+    pub kind: String,
+}
+
+/// Stolen money that comes back.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
+#[serde(deny_unknown_fields, default)]
+pub struct Recovery {
+    /// Share of a discovered theft that is recovered, 0 to 1. Default: 25%; 59 % of victims recover less than a quarter (ACFE
+    /// 2017).
+    pub share: Ratio,
+    /// Time from the discovery to the recovery. Default: 180 days, assumed.
+    pub takes: Length,
+}
+
+impl Default for Recovery {
+    fn default() -> Recovery {
+        Recovery { share: Ratio::percent(25), takes: Length::days(180) }
+    }
+}
+
+/// Regular audits, which can discover the thefts that were first paid since the last one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Audit {
+    /// Time between audits, above 0; the first is held after one such interval.
+    pub every: Length,
+    /// Share of the payments that an audit examines, 0 to 1. Default: 100%. Financial audits are the first to detect only 3 % of
+    /// frauds (ACFE 2024), so use a small share for those.
+    #[serde(default = "default_percent::<100>")]
+    pub share: Ratio,
+    /// Probability of finding a theft in an examined payment if all of it was diverted, 0 to 1; it falls with the diverted share.
+    /// Default: 80%, assumed.
+    #[serde(default = "default_percent::<80>")]
+    pub finds: Ratio,
+    /// Cost of one audit, in currency units. An audit that the uncommitted money does not cover is not held. Default: 0.
+    #[serde(default)]
+    pub cost: Money,
+}
+
+/// Payment by milestones: the whole cost is committed on acceptance and released in equal parts. A discovery cancels the rest.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Instalments {
+    /// Number of parts, from 1; the first is paid at once.
+    pub count: u32,
+    /// Time between two parts, above 0. A cell cannot work ahead of the parts that have been released.
+    pub every: Length,
+    /// Applies to costs strictly above this amount, in currency units. Absent: to all.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub cost_above: Option<Money>,
+    /// Probability that the check before each later part finds a theft if all of the money is diverted, 0 to 1; it falls with the
+    /// diverted share. A check takes `hours.reading`. Default: 50%, assumed.
+    #[serde(default = "default_percent::<50>")]
+    pub checked: Ratio,
+}
+
+fn default_triggers() -> Vec<Trigger> {
+    vec![Trigger::Discovery]
+}

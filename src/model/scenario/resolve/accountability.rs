@@ -1,0 +1,67 @@
+//! Resolves sanctions, instalments, and the streams that carry motions.
+
+use super::Resolver;
+use crate::scenario::file::{Law, Length, ProposalsFile, Rate};
+use crate::scenario::{Body, Dismissal, Distribution, Instalments, Pays, ProposedFile, Sanctions, Source};
+use folkmoot_base::units::SourceId;
+
+/// The stream of motions to dismiss a member.
+const DISMISSAL: &str = "dismissal";
+
+impl Resolver<'_, '_> {
+    /// Appends the streams of motions to dismiss a member, and to remove one from a body.
+    pub(super) fn add_motion_streams(&mut self, bodies: &mut [Body], sources: &mut Vec<Source>) {
+        let file = self.file;
+        if let Some(Dismissal::Proposed(proposed)) = file.sanctions.as_ref().and_then(|sanctions| sanctions.dismiss.as_ref()) {
+            self.add_motion_stream("sanctions.dismiss.proposed", DISMISSAL, proposed, sources);
+        }
+        for ((name, written), body) in file.bodies.0.iter().zip(bodies) {
+            let (path, stream) = (format!("bodies.{name}.removal"), format!("{name}_removal"));
+            body.removal = written.removal.as_ref().map(|proposed| self.add_motion_stream(&path, &stream, proposed, sources));
+        }
+    }
+
+    /// Appends a stream that yields nothing by itself.
+    fn add_motion_stream(&mut self, path: &str, name: &str, proposed: &ProposedFile, sources: &mut Vec<Source>) -> SourceId {
+        if sources.iter().any(|source| source.name == name) {
+            let message = format!("these motions are called `{name}`, and so is a stream or a cell");
+            self.error_hint(path, message, format!("rename the stream or cell `{name}`"));
+        }
+        let nothing = Law(Distribution::Fixed(0.0));
+        let stream = ProposalsFile {
+            body: proposed.body.clone(),
+            kind: proposed.kind.clone(),
+            pays: Pays::Nothing,
+            arrivals: Rate { count: 0.0, within: Length::days(1) },
+            size: nothing,
+            merit: nothing,
+            risk: nothing,
+            selective: false,
+            anticipates: false,
+            expels: None,
+            refills: None,
+        };
+        sources.push(Source { is_motion: true, ..self.resolve_stream(path, name, &stream) });
+        SourceId::at(sources.len() - 1)
+    }
+
+    pub(super) fn resolve_sanctions(&mut self, sanctions: &Sanctions<ProposedFile>, sources: &[Source]) -> Sanctions {
+        let Sanctions { ref on, suspend, ref dismiss, inquiry, recover } = *sanctions;
+        if on.is_empty() {
+            let hint = "write `on = [\"discovery\"]`, or remove `[sanctions]`";
+            self.error_hint("sanctions.on", "expected `discovery`, `accusation` or both, found an empty list", hint);
+        }
+        suspend.into_iter().for_each(|length| _ = self.positive_ticks("sanctions.suspend", length));
+        recover.into_iter().for_each(|recovery| _ = self.durations.ticks("sanctions.recover.takes", recovery.takes));
+        let motions = sources.iter().position(|source| source.is_motion && source.name == DISMISSAL);
+        let dismiss = dismiss.as_ref().map(|_| motions.map_or(Dismissal::AtOnce, |at| Dismissal::Proposed(SourceId::at(at))));
+        Sanctions { on: on.clone(), suspend, dismiss, inquiry, recover }
+    }
+
+    pub(super) fn resolve_instalments(&mut self, path: &str, instalments: Option<Instalments>) -> Option<Instalments> {
+        let Instalments { count, every, .. } = instalments?;
+        self.check_positive(&format!("{path}.count"), "instalment", Some(count), "omit `instalments` to pay all at once");
+        self.positive_ticks(&format!("{path}.every"), every);
+        instalments
+    }
+}

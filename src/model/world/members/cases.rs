@@ -1,0 +1,237 @@
+//! Disciplinary cases: from a finding, through suspension, to dismissal or clearance. Also the recovery of stolen money.
+//!
+#![doc = include_str!("../../odd/sanctions.md")]
+
+use crate::event::{Cause, Event, Outcome};
+use crate::reuse::reusable;
+use crate::scenario::{Dismissal, Sanctions, Trigger};
+use crate::world::World;
+use crate::world::attention::readers::Flags;
+use crate::world::decisions::motions::{Motion, Subject};
+use folkmoot_base::dice::Purpose;
+use folkmoot_base::units::{GroupId, Money, PartyId, ProposalId, Tick, Ticks};
+
+/// Merit of a motion against an insider, and the prior of one against the proposer of a discovered theft; assumed.
+const GUILT_MERIT: f64 = 2.0;
+/// How much less likely an inquiry is to charge an honest supporter than an insider; assumed.
+const HONEST_INQUIRY_DIVISOR: f64 = 10.0;
+
+/// An open case against one member.
+#[derive(Clone, Copy)]
+struct Case {
+    accused: PartyId,
+    suspended_until: Option<Tick>,
+    /// The motion to dismiss, while it is undecided.
+    motion: Option<ProposalId>,
+}
+
+/// Open cases, and what will open or follow one.
+#[derive(Default)]
+pub(in crate::world) struct Cases {
+    open: Vec<Case>,
+    /// What has been found since the last morning: against whom, in which proposal, and how.
+    findings: Vec<(PartyId, ProposalId, Cause)>,
+    /// Supporters of undiscovered thefts, each with the level of `inquiry` above which it is charged.
+    supporters: Vec<(ProposalId, PartyId, f64)>,
+    recoveries: Vec<(Tick, ProposalId, Money)>,
+}
+
+reusable!(Cases: open, findings, supporters, recoveries);
+
+impl Cases {
+    pub fn is_charged(&self, party: PartyId) -> bool {
+        self.open.iter().any(|case| case.accused == party)
+    }
+
+    pub fn is_suspended(&self, party: PartyId) -> bool {
+        self.suspended().any(|suspended| suspended == party)
+    }
+
+    pub fn suspended(&self) -> impl Iterator<Item = PartyId> + '_ {
+        self.open.iter().filter(|case| case.suspended_until.is_some()).map(|case| case.accused)
+    }
+
+    /// Returns whether a verdict or a recovery is still to come.
+    pub fn has_pending(&self) -> bool {
+        !(self.open.is_empty() && self.findings.is_empty() && self.recoveries.is_empty())
+    }
+}
+
+impl World<'_> {
+    /// Returns the members who are suspended now.
+    pub fn suspended_members(&self) -> impl Iterator<Item = PartyId> + '_ {
+        self.cases.suspended().filter(|party| self.parties.active[party.idx()])
+    }
+
+    /// Returns whether a member works for the adversary, or has been found to have stolen. Hidden from agents.
+    pub fn is_guilty(&self, party: PartyId) -> bool {
+        self.parties.bought[party.idx()] || self.adversary.is_exposed(party)
+    }
+
+    pub(in crate::world) fn n_suspended_in(&self, group: GroupId) -> usize {
+        self.suspended_members().filter(|party| self.parties.group[party.idx()] == group).count()
+    }
+
+    /// Returns whether nothing is paid for a proposal because its proposer is suspended.
+    pub(in crate::world) fn is_payment_suspended(&self, proposal: ProposalId) -> bool {
+        self.cases.is_suspended(self.proposals.proposer[proposal.idx()]) && self.proposals.subject[proposal.idx()].is_none()
+    }
+
+    /// A theft is paid: notes who could be charged with having supported it. Every insider does.
+    pub(in crate::world) fn note_supporters(&mut self, theft: ProposalId) {
+        if self.scenario.organisation.sanctions.is_none() {
+            return;
+        }
+        let at = theft.idx();
+        for party in (0..self.parties.active.len()).map(PartyId::at).filter(|party| *party != self.proposals.proposer[at]) {
+            let is_insider = self.parties.bought[party.idx()];
+            if is_insider || self.states[self.proposals.slot[at].idx()].readers.has(party, Flags::APPROVED) {
+                let draw = self.uniform_draw(party, Purpose::Inquiry, self.proposals.lineage[at].0);
+                let level = if is_insider { draw } else { draw * HONEST_INQUIRY_DIVISOR };
+                self.cases.supporters.extend((level < 1.0).then_some((theft, party, level)));
+            }
+        }
+    }
+
+    /// A theft has been discovered this morning.
+    pub(in crate::world) fn report_discovery(&mut self, theft: ProposalId) {
+        let thief = self.proposals.proposer[theft.idx()];
+        self.note_cause_for_removal(thief);
+        let Some(sanctions) = &self.scenario.organisation.sanctions else { return };
+        if let Some(recovery) = sanctions.recover {
+            let amount = Money(recovery.share.floor_of(self.proposals.stolen[theft.idx()].0));
+            let due = self.now + recovery.takes.ticks(self.scenario.clock);
+            self.cases.recoveries.extend((amount > Money(0)).then_some((due, theft, amount)));
+        }
+        let is_trigger = sanctions.on.contains(&Trigger::Discovery);
+        let opens_case = is_trigger && self.parties.active[thief.idx()] && !self.cases.is_charged(thief);
+        let Cases { findings, supporters, .. } = &mut self.cases;
+        findings.extend(is_trigger.then_some((thief, theft, Cause::Discovery)));
+        let supporters = supporters.extract_if(.., |(supported, ..)| *supported == theft);
+        let charged = supporters.filter(|(.., level)| opens_case && *level < sanctions.inquiry.value());
+        findings.extend(charged.map(|(_, party, _)| (party, theft, Cause::Inquiry)));
+    }
+
+    /// A proposal has been stopped, and somebody named self-dealing.
+    pub(in crate::world) fn report_accusation(&mut self, proposal: ProposalId) {
+        let is_trigger =
+            self.scenario.organisation.sanctions.as_ref().is_some_and(|rules| rules.on.contains(&Trigger::Accusation));
+        if is_trigger && self.proposals.subject[proposal.idx()].is_none() {
+            self.cases.findings.push((self.proposals.proposer[proposal.idx()], proposal, Cause::Accusation));
+        }
+    }
+
+    /// The morning, after all discoveries: suspensions run out, findings open cases, and recovered money arrives.
+    pub(crate) fn update_cases(&mut self) {
+        if !self.cases.has_pending() {
+            return;
+        }
+        let mut have_seats_changed = self.end_suspensions();
+        if let Some(sanctions) = &self.scenario.organisation.sanctions {
+            have_seats_changed |= self.open_cases(sanctions);
+        }
+        self.cases.open.retain(|case| case.suspended_until.is_some() || case.motion.is_some());
+        if have_seats_changed {
+            self.update_seats(self.now);
+        }
+        let World { cases, treasury, events, now, .. } = self;
+        for (_, theft, amount) in cases.recoveries.extract_if(.., |(due, ..)| due <= now) {
+            treasury.recover(amount);
+            events.push(Event::Recovered(theft, amount));
+        }
+    }
+
+    /// The evening: carries out the verdicts of the day, and closes the cases of those who have left.
+    pub(in crate::world) fn apply_verdicts(&mut self) {
+        let verdict = |world: &Self, case: &Case| case.motion.and_then(|motion| world.proposals.outcome[motion.idx()]);
+        let is_over = |world: &Self, case: &Case| verdict(world, case).is_some() || !world.parties.active[case.accused.idx()];
+        while let Some(at) = self.cases.open.iter().position(|case| is_over(self, case)) {
+            let case = self.cases.open.remove(at);
+            if !self.parties.active[case.accused.idx()] {
+                self.void_proposals(|_, proposal| Some(proposal) == case.motion);
+            } else if verdict(self, &case) == Some(Outcome::Executed) {
+                self.dismiss(case.accused);
+            } else {
+                self.events.push(Event::Cleared(case.accused));
+                self.events.extend(case.suspended_until.map(|_| Event::Reinstated(case.accused)));
+            }
+            self.update_seats(self.now + Ticks(1));
+        }
+        self.apply_removals();
+    }
+
+    /// Ends the suspensions that have run out, and returns whether there were any.
+    fn end_suspensions(&mut self) -> bool {
+        let World { cases, events, parties, now, .. } = self;
+        let mut has_ended = false;
+        for case in &mut cases.open {
+            if case.suspended_until.take_if(|until| until <= now).is_some() && parties.active[case.accused.idx()] {
+                events.push(Event::Reinstated(case.accused));
+                has_ended = true;
+            }
+        }
+        cases.open.retain(|case| case.suspended_until.is_some() || case.motion.is_some());
+        has_ended
+    }
+
+    /// Opens a case for each member with a finding and no open case, and returns whether there were any.
+    fn open_cases(&mut self, sanctions: &Sanctions) -> bool {
+        let (n_before, mut findings) = (self.cases.open.len(), std::mem::take(&mut self.cases.findings));
+        findings.sort_unstable_by_key(|(party, proposal, cause)| (*party, *cause, *proposal));
+        for (accused, proposal, cause) in findings.drain(..).filter(|(party, ..)| self.parties.active[party.idx()]) {
+            match self.cases.open.iter().find(|case| case.accused == accused) {
+                None => {
+                    self.cases.open.push(Case { accused, suspended_until: None, motion: None });
+                    self.events.push(Event::Charged(accused, proposal, cause));
+                }
+                Some(Case { motion: Some(motion), .. }) if cause == Cause::Discovery => {
+                    let state = &mut self.states[self.proposals.slot[motion.idx()].idx()];
+                    state.motion.iter_mut().for_each(|motion| motion.prior = GUILT_MERIT);
+                }
+                Some(_) => {}
+            }
+        }
+        self.cases.findings = findings;
+        // All are suspended before any motion is brought, so that none of them brings one.
+        for at in n_before..self.cases.open.len() {
+            let accused = self.cases.open[at].accused;
+            if sanctions.dismiss == Some(Dismissal::AtOnce) {
+                self.dismiss(accused);
+            } else if let Some(length) = sanctions.suspend {
+                self.cases.open[at].suspended_until = Some(self.now + length.ticks(self.scenario.clock));
+                self.withdraw_from_open_stages(accused, None);
+                self.events.push(Event::Suspended(accused));
+            }
+        }
+        if let Some(Dismissal::Proposed(source)) = sanctions.dismiss {
+            for at in n_before..self.cases.open.len() {
+                let accused = self.cases.open[at].accused;
+                self.cases.open[at].motion =
+                    self.submit_motion(source, self.motion_against(accused, Subject::Dismissal(accused)));
+            }
+        }
+        self.cases.open.len() > n_before
+    }
+
+    pub(super) fn motion_against(&self, accused: PartyId, subject: Subject) -> Motion {
+        let is_guilty = self.is_guilty(accused);
+        Motion {
+            subject,
+            merit: if is_guilty { GUILT_MERIT } else { -GUILT_MERIT },
+            prior: if self.adversary.is_exposed(accused) { GUILT_MERIT } else { 0.0 },
+            has_insiders_support: !is_guilty && self.adversary.accuses(),
+        }
+    }
+
+    fn dismiss(&mut self, party: PartyId) {
+        if self.parties.bought[party.idx()] {
+            self.charge_for_dismissal();
+        }
+        self.leave_dismissed(party);
+        let is_own = |world: &Self, proposal: ProposalId| {
+            world.proposals.proposer[proposal.idx()] == party && world.proposals.subject[proposal.idx()].is_none()
+        };
+        self.void_proposals(is_own);
+        self.cancel_instalments(is_own);
+    }
+}
