@@ -23,10 +23,7 @@ fn a_run_begins_with_what_compare_says_of_the_rule() {
     let done = place.folkmoot(&["run", "small.toml", "--out", "run"]);
     let text = stdout(&done);
     let answer = text.split("\n\n").nth(1).expect("a paragraph after the question").replace('\n', " ");
-    assert!(
-        answer.starts_with("Without `review`, ") && answer.contains(" of 100 dishonest proposals are paid; with it, "),
-        "{text}"
-    );
+    assert!(answer.starts_with("Without `review`, ") && answer.contains(" % of all money is stolen; with it, "), "{text}");
     let without = format!("gone:{REVIEW}=none");
     let compared = place.folkmoot(&["compare", "small.toml", "--with", &without, "--json"]);
     let object: Value = serde_json::from_str(&stdout(&compared)).expect("one object");

@@ -30,7 +30,7 @@ Examples:
 The page recommends a rule set, and states its drawbacks and the assumptions behind the choice.
 Rule sets are compared on these criteria, in order. Smaller differences than these count as ties:
   organisations that end in a standstill               10 percentage points
-  money stolen                                         1 % of all money
+  money lost to theft (after recovery) and audits      1 % of all money
   proposals left undecided, or accepted but unfunded   15 percentage points
   good proposals blocked                               5 percentage points
   bad proposals paid                                   5 percentage points

@@ -47,6 +47,10 @@ fn headline_differences(report: &CompareReport, pair: &Pair) -> String {
     let ids = HEADLINE_METRICS
         .map(|id| if WAIT_OF_KIND.starts_with(id) && !waits.is_empty() { waits.clone() } else { vec![id] })
         .concat();
+    let has_controls = !crate::metrics::control_metrics(report.variants.iter().map(|variant| &variant.scenario)).is_empty();
+    let ids = Vec::from_iter(
+        ids.into_iter().map(|id| if has_controls && id == "money_diverted" { crate::metrics::NET_LOSS } else { id }),
+    );
     let found: Vec<String> = ids.iter().filter_map(of).take(2).collect();
     if found.is_empty() { "money, time and good work are not told apart".to_owned() } else { found.join(", ") }
 }

@@ -2,9 +2,11 @@
 
 use crate::cli::number_format::{count, difference_suffix, display_factor, in_currency};
 use crate::experiment::compare::{Contrast, LEVEL, Pair};
-use crate::metrics::{self, Unit};
+use crate::metrics::{self, NET_LOSS, Unit, control_metrics};
 use crate::report::CompareReport;
 use folkmoot_base::format;
+
+const GROSS_LOSS: &str = "drained_share";
 
 /// Rows of the table without `--all`.
 const MAX_ROWS: usize = 10;
@@ -19,7 +21,8 @@ pub fn describe_verdict(report: &CompareReport, pair: &Pair) -> String {
     let [a, b] = report.labels(pair);
     let kind = if report.has_chosen_metrics { "chosen" } else { "headline" };
     let significant = ranked_differences(pair).into_iter().filter(|contrast| is_significant(contrast));
-    let (main, others): (Vec<_>, Vec<_>) = significant.partition(|contrast| is_verdict_metric(report, contrast));
+    let (mut main, others): (Vec<_>, Vec<_>) = significant.partition(|contrast| is_verdict_metric(report, contrast));
+    main.sort_by_key(|contrast| !is_loss(report, contrast));
     if main.is_empty() {
         let runs = count(report.replicates as usize, "run", "runs");
         let none = format!("No {kind} metric differs significantly between {a} and {b} in {runs}.");
@@ -31,13 +34,19 @@ pub fn describe_verdict(report: &CompareReport, pair: &Pair) -> String {
     let number = count(main.len(), &format!("{kind} metric"), &format!("{kind} metrics"));
     let lead = if main.len() > MAX_STATED_DIFFS { ". The largest differences" } else { "" };
     let stated: Vec<String> = main.iter().take(MAX_STATED_DIFFS).map(|contrast| describe_difference(report, contrast)).collect();
-    format!("Compared with {a}, {b} differs significantly in {number}{lead}: {}.", stated.join("; "))
+    let is_unchanged_loss = |contrast: &Contrast| {
+        is_loss(report, contrast) && !is_significant(contrast) && contrast.paired.is_some_and(|loss| loss.a.max(loss.b) > 0.0)
+    };
+    let loss = if pair.contrasts.iter().any(is_unchanged_loss) { "The money lost does not differ significantly. " } else { "" };
+    format!("{loss}Compared with {a}, {b} differs significantly in {number}{lead}: {}.", stated.join("; "))
 }
 
-/// Returns the rows of the short table: the significant headline metrics, then the largest other differences.
+/// Returns the rows of the short table: the money lost, the significant headline metrics, then the largest other differences.
 pub fn largest_differences<'p>(report: &CompareReport, pair: &'p Pair) -> Vec<&'p Contrast> {
     let mut rows = ranked_differences(pair);
-    rows.sort_by_key(|contrast| !(is_significant(contrast) && is_verdict_metric(report, contrast)));
+    // Without controls, the net loss only repeats the share stolen.
+    rows.retain(|contrast| report.metric(contrast).id != NET_LOSS || is_verdict_metric(report, contrast));
+    rows.sort_by_key(|contrast| (!is_loss(report, contrast), !(is_significant(contrast) && is_verdict_metric(report, contrast))));
     rows.truncate(MAX_ROWS);
     rows
 }
@@ -64,7 +73,16 @@ pub fn is_significant(contrast: &Contrast) -> bool {
 /// Whether the verdict is about this metric.
 fn is_verdict_metric(report: &CompareReport, contrast: &Contrast) -> bool {
     let metric = report.metric(contrast);
-    report.has_chosen_metrics || metric.is_plain() && metric.is_headline
+    let controls = control_metrics(report.variants.iter().map(|variant| &variant.scenario));
+    let is_superseded = metric.id == GROSS_LOSS && controls.contains(&NET_LOSS);
+    report.has_chosen_metrics
+        || controls.contains(&metric.id.as_str())
+        || metric.is_plain() && metric.is_headline && !is_superseded
+}
+
+/// Whether this is the money lost, which comes first: net of recovery where controls are in use.
+fn is_loss(report: &CompareReport, contrast: &Contrast) -> bool {
+    [NET_LOSS, GROSS_LOSS].contains(&report.metric(contrast).id.as_str()) && is_verdict_metric(report, contrast)
 }
 
 /// Formats one difference: `median wait for a decision, 41.9 days longer (worse)`.

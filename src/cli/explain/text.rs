@@ -26,7 +26,8 @@ pub fn render_plain(scenario: &Scenario, report: &ExplainReport) -> String {
             text += &hanging("    Power: ", &prospect.control);
         }
     }
-    text + "\n" + &hanging("", POWER_CAVEAT)
+    let insiders = crate::story::describe_insiders(scenario).map(|who| format!("The scenario tests these rules against {who}."));
+    text + "\n" + &hanging("", POWER_CAVEAT) + &hanging("", &insiders.unwrap_or_default())
 }
 
 /// Renders the rules as numbered articles, one line per paragraph.

@@ -1,26 +1,51 @@
 //! Reports the effect of one rule: what differs without it, qualified by the uncertainty of the runs.
 
 use crate::experiment::compare::LEVEL;
-use crate::metrics::WAIT_OF_KIND;
+use crate::metrics::{NET_LOSS, WAIT_OF_KIND};
 use crate::stats::Paired;
 use crate::story::words::joined;
 use folkmoot_base::format;
 
-/// The metrics of harm and their wording. The first that has a value is stated with and without the rule.
-const HARM_METRICS: [(&str, &str); 2] = [
-    ("harm_passed_share_adversary", "dishonest proposals are paid"),
-    ("harm_passed_share_honest", "harmful honest proposals are carried out"),
+const GROSS_LOSS: &str = "drained_share";
+const DISHONEST_PAID: &str = "harm_passed_share_adversary";
+
+/// The metrics of harm and their wording, with `#` for the percentage. The first that applies is stated with and without the rule.
+const HARM_METRICS: [(&str, &str, &str); 4] = [
+    (NET_LOSS, "# % of all money is stolen and not recovered", "# %"),
+    (GROSS_LOSS, "# % of all money is stolen", "# %"),
+    (DISHONEST_PAID, "# of 100 dishonest proposals are paid", "#"),
+    ("harm_passed_share_honest", "# of 100 harmful honest proposals are carried out", "#"),
 ];
 
-/// The other gains and costs of the rule: metric, its name if the difference is not significant, factor, and the sentence
-/// where the metric is less and more with the rule.
-const SIDE_EFFECT_METRICS: [(&str, &str, f64, [&str; 2]); 4] = [
+/// A gain or cost of the rule: metric, its name if the difference is not significant, factor, and the sentence where the metric
+/// is less and more with the rule.
+type SideEffect = (&'static str, &'static str, f64, [&'static str; 2]);
+
+/// The costs of sanctions, audits and instalments, which are stated where those are in use.
+const CONTROL_COSTS: [SideEffect; 4] = [
     (
-        "drained_share",
-        "the money stolen",
-        100.0,
-        ["It saves # % of all money.", "With it, a further # % of all money is stolen."],
+        "dismissed_honest",
+        "the honest members dismissed",
+        1.0,
+        ["Dismissals of honest members fall by # a run.", "Dismissals of honest members rise by # a run."],
     ),
+    (
+        "suspended_days_honest",
+        "the suspension of honest members",
+        1.0,
+        ["Honest members are suspended for # days less in all.", "Honest members are suspended for # days more in all."],
+    ),
+    ("control_cost", "the cost of audits", 1.0, ["Audits cost # less.", "Audits cost # more."]),
+    (
+        "delivery_delay_median_days",
+        "the time to delivery",
+        1.0,
+        ["Work is delivered # days sooner.", "Work is delivered # days later."],
+    ),
+];
+
+/// The gains and costs of any rule.
+const SIDE_EFFECT_METRICS: [SideEffect; 3] = [
     ("delay_median_days", "the time to a decision", 1.0, ["A decision takes # days less.", "A decision takes # days longer."]),
     (
         "good_blocked_share",
@@ -61,13 +86,18 @@ fn significance(paired: &Paired) -> Significance {
 }
 
 /// The whole answer, in sentences; `rules` are paths, `differences` are of the runs with the rule less those without it.
-pub fn describe_rule_effect(rules: &[String], differences: &[(String, Paired)]) -> String {
+/// `controls` are the ids from [`crate::metrics::control_metrics`].
+pub fn describe_rule_effect(rules: &[String], differences: &[(String, Paired)], controls: &[&str], currency: &str) -> String {
     let name = |path: &String| format!("`{}`", path.rsplit('.').next().unwrap_or_default());
     let rule = rules.iter().map(name).collect::<Vec<String>>().join(" and ");
     let of = |id: &str| differences.iter().find(|(metric, _)| metric == id).map(|(_, paired)| *paired);
-    let harm = HARM_METRICS.iter().find_map(|(id, what)| Some((*id, *what, of(id)?)));
+    let is_attacked = of(DISHONEST_PAID).is_some() || of(GROSS_LOSS).is_some_and(|loss| loss.a.max(loss.b) > 0.0);
+    let applies = |id: &str| if id == NET_LOSS { is_attacked && controls.contains(&id) } else { is_attacked || id != GROSS_LOSS };
+    let harm =
+        HARM_METRICS.iter().filter(|(id, ..)| applies(id)).find_map(|&(id, without, with)| Some((id, [without, with], of(id)?)));
     let others = SIDE_EFFECT_METRICS.iter().filter(|besides| harm.is_none_or(|(id, ..)| id != besides.0));
-    let besides: Vec<_> = others.flat_map(|besides| side_effect_differences(besides, differences)).collect();
+    let others = CONTROL_COSTS.iter().filter(|cost| controls.contains(&cost.0)).chain(others);
+    let besides: Vec<_> = others.flat_map(|besides| side_effect_differences(besides, differences, currency)).collect();
     let mut all = besides.iter().map(|(_, paired)| paired).chain(harm.iter().map(|(.., paired)| paired)).peekable();
     let Some(runs) = all.peek().map(|paired| paired.n) else { return format!("No run measures the effect of {rule}.") };
     if all.all(|paired| significance(paired) == Significance::Identical) {
@@ -101,8 +131,9 @@ type Wording = (String, f64, [String; 2]);
 
 /// Returns the differences in one of [`SIDE_EFFECT_METRICS`] with their wording. Waits by kind of decision replace the wait over all kinds.
 fn side_effect_differences(
-    &(id, called, factor, sentences): &(&str, &str, f64, [&str; 2]),
+    &(id, called, factor, sentences): &SideEffect,
     differences: &[(String, Paired)],
+    currency: &str,
 ) -> Vec<(Wording, Paired)> {
     let of_kind = |(metric, paired): &(String, Paired)| {
         let kind = metric.strip_prefix(WAIT_OF_KIND).filter(|_| WAIT_OF_KIND.starts_with(id))?;
@@ -111,12 +142,14 @@ fn side_effect_differences(
     };
     let by_kind: Vec<_> = differences.iter().filter_map(of_kind).collect();
     let overall = differences.iter().filter(|(metric, _)| metric == id);
-    let overall = overall.map(|(_, paired)| ((called.to_owned(), factor, sentences.map(str::to_owned)), *paired));
+    let sign = if id == "control_cost" { currency } else { "" };
+    let sentences = sentences.map(|text| text.replace('#', &format::with_currency(sign, "#")));
+    let overall = overall.map(|(_, paired)| ((called.to_owned(), factor, sentences.clone()), *paired));
     if by_kind.is_empty() { overall.collect() } else { by_kind }
 }
 
-/// Of 100 proposals, how many without the rule and how many with it.
-fn describe_harm_rates(rule: &str, what: &str, paired: &Paired) -> String {
+/// States a share without the rule and with it, each in its wording.
+fn describe_harm_rates(rule: &str, wording: [&str; 2], paired: &Paired) -> String {
     let [without, with] = [100.0 * paired.a, 100.0 * paired.b];
     let real = significance(paired) == Significance::Significant;
     // As many digits as tell the two apart; what happens now and then is not 0.
@@ -126,7 +159,11 @@ fn describe_harm_rates(rule: &str, what: &str, paired: &Paired) -> String {
         shown => shown,
     };
     let end = if real { "" } else { " (no significant difference)" };
-    format!("Without {rule}, {} of 100 {what}; with it, {}{end}.", shown(without), shown(with))
+    format!(
+        "Without {rule}, {}; with it, {}{end}.",
+        wording[0].replace('#', &shown(without)),
+        wording[1].replace('#', &shown(with))
+    )
 }
 
 /// Formats the size of an effect with one or two significant digits.
@@ -145,22 +182,24 @@ mod tests {
 
     fn describe_runs(runs: &Runs) -> String {
         let of = |(id, without, with): &(&str, &[f64], &[f64])| Some(((*id).to_owned(), paired(without, with, 0.95)?));
-        describe_rule_effect(&["decisions.operational.route.review".to_owned()], &runs.iter().filter_map(of).collect::<Vec<_>>())
+        let controls: Vec<&str> = runs.iter().map(|run| run.0).collect();
+        let differences: Vec<_> = runs.iter().filter_map(of).collect();
+        describe_rule_effect(&["decisions.operational.route.review".to_owned()], &differences, &controls, "€")
     }
 
     #[test]
     fn every_sentence_is_as_sure_as_its_numbers() {
         let (theft, honest) = ("harm_passed_share_adversary", "harm_passed_share_honest");
         let (money, days, good) = ("drained_share", "delay_median_days", "good_blocked_share");
-        let cases: [(&Runs, &str); 11] = [
+        let cases: [(&Runs, &str); 12] = [
             (
                 &[
                     (theft, &[0.2, 0.21, 0.22], &[0.01, 0.0, 0.02]),
-                    (money, &[0.08, 0.07, 0.075], &[0.01, 0.004, 0.008]),
+                    (money, &[0.08, 0.07, 0.085], &[0.01, 0.004, 0.008]),
                     (days, &[3.0, 3.1, 3.2], &[3.4, 3.5, 3.61]),
                     (good, &[0.01, 0.02, 0.03], &[0.04, 0.051, 0.06]),
                 ],
-                "Without `review`, 21 of 100 dishonest proposals are paid; with it, 1. It saves 6.8 % of all money. A decision \
+                "Without `review`, 8 % of all money is stolen; with it, 1 %. A decision \
                  takes 0.4 days longer. Per 100 good proposals, 3 more are stopped.",
             ),
             (
@@ -169,8 +208,8 @@ mod tests {
                     (money, &[0.1, 0.2, 0.1], &[0.2, 0.1, 0.1]),
                     (days, &[3.0; 3], &[3.0; 3]),
                 ],
-                "Without `review`, 50 of 100 dishonest proposals are paid; with it, 50 (no significant difference). There is no \
-                 significant difference in the money stolen or the time to a decision.",
+                "Without `review`, 13 % of all money is stolen; with it, 13 % (no significant difference). There is no \
+                 significant difference in the time to a decision.",
             ),
             // What is less with the rule, and more.
             (
@@ -180,8 +219,13 @@ mod tests {
                     (days, &[5.0, 6.0, 7.0], &[3.0, 4.1, 5.0]),
                     (good, &[0.2, 0.21, 0.22], &[0.1, 0.12, 0.11]),
                 ],
-                "Without `review`, 11 of 100 dishonest proposals are paid; with it, 22. With it, a further 11 % of all money \
-                 is stolen. A decision takes 2 days less. Per 100 good proposals, 10 fewer are stopped.",
+                "Without `review`, 11 % of all money is stolen; with it, 22 %. A decision takes 2 days less. \
+                 Per 100 good proposals, 10 fewer are stopped.",
+            ),
+            // With controls, the loss is net of recovery and their costs follow.
+            (
+                &[(money, &[0.2; 6], &[0.2; 6]), (NET_LOSS, &[0.2; 6], &[0.1; 6]), ("control_cost", &[0.0; 6], &[6000.0; 6])],
+                "Without `review`, 20 % of all money is stolen and not recovered; with it, 10 %. Audits cost €6 000 more.",
             ),
             // A difference that whole numbers hide.
             (

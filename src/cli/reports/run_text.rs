@@ -6,7 +6,7 @@ use crate::cli::stage_table;
 use crate::cli::trace_text::wrapped;
 use crate::experiment::RunResults;
 use crate::folder::Finding;
-use crate::metrics::{Column, Topic, Unit};
+use crate::metrics::{Column, NET_LOSS, Topic, Unit, control_metrics};
 use crate::report::RunReport;
 use crate::scenario::Scenario;
 use crate::stats::{Interval, Method, Summary};
@@ -29,8 +29,12 @@ pub fn render(report: &RunReport, scenario: &Scenario, again: &str, all: bool) -
     if !scenario.question.is_empty() {
         text += &format!("{}\n", scenario.question);
     }
+    let controls = control_metrics([scenario]);
     if !scenario.without.is_empty() {
-        text += &format!("\n{}", wrapped(&describe_rule_effect(&scenario.without, &finished.differences), ""));
+        text += &format!(
+            "\n{}",
+            wrapped(&describe_rule_effect(&scenario.without, &finished.differences, &controls, &scenario.currency), "")
+        );
     }
     let (runs, days) = (finished.runs.total(), length(scenario.clock, scenario.horizon));
     let runs = count(runs as usize, "run", "runs");
@@ -41,7 +45,8 @@ pub fn render(report: &RunReport, scenario: &Scenario, again: &str, all: bool) -
     let plain = finished.findings.iter().filter(|finding| finding.metric.is_plain());
     let attacked = scenario.organisation.adversary.is_some();
     text += &caveats(&finished.findings, scenario);
-    let first = |metric: &Column| metric.is_headline && (attacked || metric.topic != Topic::Theft);
+    let is_of_controls = |metric: &Column| controls.contains(&metric.id.as_str()) && (attacked || metric.id != NET_LOSS);
+    let first = |metric: &Column| metric.is_headline && (attacked || metric.topic != Topic::Theft) || is_of_controls(metric);
     let shown = plain.clone().filter(|finding| all || first(&finding.metric));
     let rows = shown.clone().map(|finding| (finding.metric.topic, metric_row(finding, finished, &scenario.currency)));
     text += &group_by_question(rows.collect());
@@ -61,8 +66,13 @@ fn caveats(findings: &[Finding], scenario: &Scenario) -> String {
         |id| metric_mean(findings, id).filter(|share| *share >= MIN_CAVEAT_SHARE).map(|share| with_unit(Unit::Share, share));
     let undecided = notable("open_at_horizon_share")
         .map(|share| share + " of all proposals were never decided. This can make waits, error rates and turnout look better.");
-    let unfunded = notable("unfunded_share")
-        .map(|share| share + " of accepted proposals, good or harmful, were not carried out for lack of money.");
+    let has_limit = scenario.kinds.iter().any(|kind| kind.limit.is_some())
+        || scenario.cells.iter().any(|cell| cell.limit.is_some())
+        || scenario.bodies.iter().any(|body| body.limit.is_some());
+    let or_limit = if has_limit { " or because of a spending limit" } else { "" };
+    let unfunded = notable("unfunded_share").map(|share| {
+        format!("{share} of accepted proposals, good or harmful, were not carried out for lack of money{or_limit}.")
+    });
     let locked = metric_mean(findings, "ended_locked").filter(|share| *share > 0.0).map(|share| {
         format!(
             "In {} of runs a stage ended up locked: too few members or votes were left for anything to pass. Its automatic \

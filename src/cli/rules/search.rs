@@ -7,7 +7,7 @@ use crate::scenario::{CATALOGUE, Term};
 /// Everyday words, separated by commas, and the paths of the keys that model them. `STAGE` is short for any stage of a route.
 const SYNONYMS: &[(&str, &[&str])] = &[
     ("veto, block", &["STAGE.optimistic", "STAGE.council.vetoes", "STAGE.vote.veto", "STAGE.consent", "protest"]),
-    ("chair, chairman, chairperson, president, ceo, director, manager", &["STAGE.executive"]),
+    ("chair, chairman, chairperson, president, ceo, director, manager", &["STAGE.executive", "STAGE.vote.casting_vote"]),
     ("majority, threshold", &["STAGE.vote.majority", "STAGE.vote.approval", "STAGE.council.approvals"]),
     ("supermajority, qualified majority, two thirds", &["STAGE.vote.majority.at_least", "STAGE.vote.majority.at_least_of_all"]),
     ("unanimity, unanimous, consensus", &["STAGE.consent", "STAGE.vote.majority.at_least_of_all"]),
@@ -19,9 +19,26 @@ const SYNONYMS: &[(&str, &[&str])] = &[
     ("proxy, delegate, delegation, liquid democracy", &["STAGE.vote.delegation", "people.*.trusts"]),
     ("ragequit, rage quit, refund, resign, resignation, leave", &["exit", "exit.takes", "exit.fork", "protest"]),
     ("term, term limit, term of office, tenure", &["bodies.*.elected.term", "bodies.*.elected.terms"]),
-    ("impeachment, no confidence, dismissal", &["bodies.*.elected.recall"]),
-    ("budget, allowance, petty cash", &["cells.*.budget", "STAGE.round.budget", "STAGE.when"]),
-    ("approval limit, spending authority", &["STAGE.when", "cells.*.budget"]),
+    ("impeachment, no confidence, removal, remove", &["bodies.*.removal", "bodies.*.elected.recall"]),
+    ("by election, vacancy, casual vacancy", &["bodies.*.elected.by_election"]),
+    ("staggered, staggered terms, rotation, classified board", &["bodies.*.elected.staggered"]),
+    ("ex officio", &["bodies.*.ex_officio"]),
+    ("casting vote, tie break, tie", &["STAGE.vote.casting_vote", "STAGE.vote.majority"]),
+    ("dismiss, dismissal, fire, sack", &["sanctions.dismiss", "bodies.*.removal", "prices.dismissal"]),
+    ("suspend, suspension, freeze", &["sanctions.suspend"]),
+    ("sanction, punishment, discipline, ban", &["sanctions", "decisions.*.bars_thieves"]),
+    ("clawback, recovery, restitution", &["sanctions.recover"]),
+    ("audit, auditor, inspection", &["audit", "adversary.discovery"]),
+    ("milestone, installment, instalment, staged payment", &["decisions.*.instalments", "people.*.tranches"]),
+    ("budget, allowance, petty cash, wallet", &["cells.*.wallet", "bodies.*.wallet", "cells.*.budget", "STAGE.round.budget"]),
+    ("refill, top up", &["proposals.*.refills", "cells.*.wallet.every"]),
+    ("approval limit, spending authority", &["bodies.*.limit", "STAGE.when"]),
+    (
+        "spending limit, spending cap, annual limit, monthly limit, rate limit",
+        &["decisions.*.limit", "cells.*.limit", "bodies.*.limit", "cells.*.wallet", "STAGE.one_per"],
+    ),
+    ("reserve, endowment, rainy day fund", &["treasury.reserve", "decisions.*.uses_reserve"]),
+    ("revenue, income, sales, profit", &["treasury.income", "people.*.tranches"]),
     ("abstain, abstention", &["STAGE.vote.quorum", "STAGE.vote.majority.above_of_cast", "people.*.tolerance"]),
     ("notice, notice period", &["exit.notice", "STAGE.timelock", "STAGE.council.not_before"]),
     ("confirmation, ratification, ratify, second reading", &["STAGE.vote.confirm", "decisions.*.route"]),
@@ -32,27 +49,21 @@ const SYNONYMS: &[(&str, &[&str])] = &[
     ("deadline, expiry, timeout", &["STAGE.lapses_after", "STAGE.vote.period", "STAGE.optimistic.window"]),
     ("bicameral, chamber, two houses", &["decisions.*.route", "bodies.*.federation"]),
     ("one member one vote, shareholder, voting power", &["STAGE.vote.weight", "STAGE.vote.cap", "people.*.tokens"]),
-    ("dues, membership fee, subscription, donation, treasury", &["people.*.pledge", "people.*.tranches"]),
+    ("dues, membership fee, subscription, donation, treasury", &["people.*.pledge", "people.*.tranches", "treasury.income"]),
     ("grant, participatory budgeting", &["STAGE.round", "STAGE.conviction", "proposals.*.pays"]),
     ("fraud, theft, embezzlement, corruption, collusion, attack", &["adversary", "adversary.plan", "vigilance", "captured"]),
     ("whistleblower, whistleblowing", &["vigilance.candour", "prices.confession"]),
-    ("expel, expulsion, kick", &["proposals.*.expels", "decisions.*.bars_thieves"]),
+    ("expel, expulsion, kick", &["proposals.*.expels", "sanctions.dismiss", "decisions.*.bars_thieves"]),
     ("apathy, participation, absence", &["people.*.turnout", "people.*.attention", "bodies.*.meets.attendance"]),
 ];
 
 /// Everyday words for what a scenario cannot express, an explanation, and the paths of the nearest keys.
 const UNSUPPORTED_TOPICS: &[(&str, &str, &[&str])] = &[
     (
-        "audit, auditor, inspection",
-        "Audits cannot be modelled. You can shorten the mean time until a theft is discovered, or add a stage that reviews \
-         proposals before they are paid.",
-        &["adversary.discovery", "vigilance", "STAGE.council"],
-    ),
-    (
-        "sanction, fine, punishment, ban, suspension, clawback",
-        "Fines, suspensions and the recovery of stolen money cannot be modelled. A discovered thief can be barred from \
-         proposing, a member can be expelled, and a bond can be forfeited.",
-        &["decisions.*.bars_thieves", "proposals.*.expels", "STAGE.dispute.bond"],
+        "fine, penalty",
+        "Fines cannot be modelled. A thief can be suspended or dismissed, stolen money can be recovered, and a bond can be \
+         forfeited.",
+        &["sanctions", "sanctions.recover", "STAGE.dispute.bond"],
     ),
     (
         "amendment, amend, rule change, phase, transition, sunset",
@@ -65,23 +76,6 @@ const UNSUPPORTED_TOPICS: &[(&str, &str, &[&str])] = &[
         "New members cannot join during a run. You can compare scenarios with different numbers of members, and elections \
          can change who holds a seat.",
         &["people.*.count", "bodies.*.elected"],
-    ),
-    (
-        "spending limit, spending cap, annual limit, monthly limit, rate limit",
-        "A limit on the total that a route approves per period cannot be modelled. You can limit the cost of each proposal, \
-         the number of proposals per period, a cell's own budget, or the budget of a funding round.",
-        &["STAGE.when", "STAGE.one_per", "cells.*.budget", "STAGE.round.budget"],
-    ),
-    (
-        "casting vote, tie break",
-        "A chair's casting vote cannot be modelled. The majority rule determines whether a tie passes, and a blocked or \
-         lapsed proposal can be escalated to another stage.",
-        &["STAGE.vote.majority", "STAGE.on_block", "STAGE.on_lapse"],
-    ),
-    (
-        "revenue, income, sales, profit",
-        "Income from sales or investments cannot be modelled. Members can pay their pledges in regular instalments.",
-        &["people.*.pledge", "people.*.tranches"],
     ),
 ];
 
@@ -169,8 +163,8 @@ mod tests {
 
     #[test]
     fn a_limitation_names_the_nearest_keys() {
-        let found = search("audits");
+        let found = search("fines");
         assert!(found.limitation.is_some_and(|text| text.contains("cannot be modelled")));
-        assert_eq!(found.related[0].path, "adversary.discovery");
+        assert_eq!(found.related[0].path, "sanctions");
     }
 }

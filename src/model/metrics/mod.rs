@@ -10,6 +10,7 @@ mod by_group;
 mod by_kind;
 mod capture;
 mod column_families;
+mod controls_in_use;
 mod funder_influence;
 mod group_record;
 mod member_record;
@@ -28,6 +29,7 @@ mod weights;
 
 pub use by_kind::{WAIT_OF_KIND, waits_by_kind};
 pub use column_families::{Column, Columns, Family, Over, clash};
+pub use controls_in_use::{NET_LOSS, control_metrics};
 pub use funder_influence::Pull;
 pub use group_record::{Groups, imbalance};
 pub use member_record::Society;

@@ -10,7 +10,7 @@ mod tables;
 use crate::markdown::{code_span, literal};
 use crate::metrics;
 use crate::scenario::{BodyKind, Scenario, Stipulation};
-use crate::story::plan_in_words;
+use crate::story::{describe_insiders, plan_in_words};
 use crate::story::words::{length, list};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::Judge;
@@ -77,7 +77,7 @@ fn submodels_section(scenario: &Scenario, rules: &str) -> String {
     let Scenario { bodies, organisation, .. } = scenario;
     let stages = || scenario.kinds.iter().flat_map(|kind| &kind.route);
     let routes = format!("{}\n{}\n{rules}", include_str!("routes.md"), tables::mechanisms(scenario));
-    let plan = plan_in_words(scenario).map(|(who, moves)| {
+    let plan = describe_insiders(scenario).zip(plan_in_words(scenario)).map(|(who, (_, moves))| {
         let moves: String = moves.iter().map(|step| format!("- {}\n", literal(&format!("It {step}.")))).collect();
         format!("{}\nHere the adversary is {}.\n\n{moves}", include_str!("adversary.md"), literal(&who))
     });

@@ -55,7 +55,8 @@ impl Scenario {
     /// The source that asks for most money; `None` without any.
     pub fn dearest_source(&self) -> Option<SourceId> {
         let money = |at: usize| self.sources[at].per_day * self.sources[at].cost.moments().0;
-        let dearest = (0..self.sources.len()).reduce(|best, at| if money(at) > money(best) { at } else { best });
+        let proposals = (0..self.sources.len()).filter(|at| !self.sources[*at].is_motion);
+        let dearest = proposals.reduce(|best, at| if money(at) > money(best) { at } else { best });
         dearest.and_then(|at| u16::try_from(at).ok()).map(SourceId)
     }
 

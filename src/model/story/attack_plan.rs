@@ -1,7 +1,7 @@
 //! Describes the adversary's plan, using each move's own text.
 
 use super::words::{count, weight};
-use crate::attack::{Move, Wording};
+use crate::attack::{Move, Pick, Wording};
 use crate::scenario::Scenario;
 use folkmoot_base::format;
 
@@ -24,4 +24,18 @@ pub fn plan_in_words(scenario: &Scenario) -> Option<(String, Vec<String>)> {
         called: &|name| scenario.called(name),
     };
     Some((who + with, adversary.plan.iter().map(|step| step.told(&wording)).collect()))
+}
+
+/// Says who the insiders are and how they are chosen: `one of the staff, drawn by lot in each run`; `None` where nobody attacks.
+pub fn describe_insiders(scenario: &Scenario) -> Option<String> {
+    let adversary = scenario.organisation.adversary.as_ref()?;
+    let (group, seats) = adversary.insiders;
+    let choice = match adversary.pick {
+        _ if seats >= scenario.groups[group.idx()].count => "",
+        None => ", drawn by lot in each run",
+        Some(Pick::Cheapest) => ", picked for having the least to lose",
+        Some(Pick::Richest) => ", picked for the largest pledges and holdings",
+        Some(Pick::First) => ", picked in seat order",
+    };
+    Some(plan_in_words(scenario)?.0 + choice)
 }

@@ -1,15 +1,17 @@
 //! Machine-readable events: a name and named fields. Keys are only ever added.
 
 use super::event_grouping;
+use super::event_sentences::Scene;
 use super::names::Names;
 use super::words;
 use crate::event::{Event, Outcome};
-use crate::world::{Closing, World};
+use crate::world::{Closing, Subject, World};
 use folkmoot_base::rules::choice::{Mark, WHOLE};
 use folkmoot_base::units::{Money, ProposalId, Tick};
 use serde_json::{Map, Value, json};
 
-/// One object: `day`, `tick`, `event`; `proposal` and `party` where there are any; then what the event has besides.
+/// One object: `day`, `tick`, `event`; `proposal`, `party` and a motion's `subject` where there are any; then
+/// what the event has besides.
 pub fn facts(names: &Names, world: &World, now: Tick, event: &Event) -> Value {
     let clock = names.scenario.clock;
     let mut object = Map::new();
@@ -25,6 +27,12 @@ pub fn facts(names: &Names, world: &World, now: Tick, event: &Event) -> Value {
     }
     for (key, value) in extra_fields(names, world, event) {
         put(key, value);
+    }
+    if let Some(subject) = event_grouping::proposal(event).and_then(|p| world.proposals().subject()[p.idx()]) {
+        put("subject", subject_field(names, subject));
+    }
+    if let Event::Voided(proposal) = *event {
+        put("because", json!(Scene { names, world, now }.void_reason(proposal)));
     }
     Value::Object(object)
 }
@@ -105,6 +113,14 @@ fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static st
         | Event::Cleared(_)
         | Event::Checked(_)
         | Event::Chose(_) => Vec::new(),
+    }
+}
+
+/// What a motion is about: `motion`, the `party` whom it is against and, for a removal, the `body`.
+fn subject_field(names: &Names, subject: Subject) -> Value {
+    match subject {
+        Subject::Dismissal(party) => json!({ "motion": "dismissal", "party": names.party(party) }),
+        Subject::Removal(party, body) => json!({ "motion": "removal", "party": names.party(party), "body": names.body(body) }),
     }
 }
 

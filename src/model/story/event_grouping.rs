@@ -36,11 +36,22 @@ pub struct Strand {
 
 /// The strands of a day, in the order in which they begin. The tallies take in the events, and what stages came to that ended.
 pub fn strands(now: Tick, events: &[Event], closings: &[Closing], tallies: &mut Tallies) -> Vec<Strand> {
+    strands_by(now, events, closings, tallies, proposal)
+}
+
+/// As [`strands`], with each event in the strand that `strand_of` names.
+pub(super) fn strands_by(
+    now: Tick,
+    events: &[Event],
+    closings: &[Closing],
+    tallies: &mut Tallies,
+    mut strand_of: impl FnMut(&Event) -> Option<ProposalId>,
+) -> Vec<Strand> {
     let mut strands: Vec<Strand> = Vec::new();
     let mut places = BTreeMap::new();
     for event in events {
         tallies.see(now, event, closings);
-        let about = proposal(event);
+        let about = strand_of(event);
         let at = *places.entry(about).or_insert_with(|| {
             strands.push(Strand { about, moments: Vec::new() });
             strands.len() - 1

@@ -3,16 +3,17 @@
 //! # Why
 //! There is no arm for "anything else": whoever adds an event is told by the compiler that it needs a sentence.
 
+use super::control_sentences::describe_charge;
 use super::event_grouping::Moment;
 use super::names::Names;
 use super::stage_outcome;
 use super::stage_tally::Tally;
 use super::words::{self, after, count, counted, few};
-use crate::event::{Ballot, Event, Outcome};
-use crate::scenario::{Pays, SpendingControl};
+use crate::event::{Ballot, Event, Outcome, Reason};
+use crate::scenario::Pays;
 use crate::world::World;
-use folkmoot_base::rules::{Asks, Stage};
-use folkmoot_base::units::{GroupId, Money, PartyId, ProposalId, SourceId, StageId, Tick};
+use folkmoot_base::rules::{Asks, Ending, Stage};
+use folkmoot_base::units::{CellId, GroupId, Money, PartyId, ProposalId, SourceId, StageId, Tick};
 
 /// What a sentence is made of besides the event.
 #[derive(Clone, Copy)]
@@ -35,38 +36,21 @@ impl Scene<'_> {
         match moment.event {
             Event::KeptBack(source) => self.describe_unsubmitted(source, moment.times),
             Event::Submitted(p) => self.describe_submission(p),
-            Event::StageOpened(p, stage) => {
-                let stage = self.names.stage(self.world, p, stage);
-                let body = self.names.decider(self.world, p, stage).map(|body| body.name.as_str());
-                format!("{} opens: {}", stage.name, stage_outcome::announced(stage, body, self.now, self.names.scenario.clock))
-            }
+            Event::StageOpened(p, stage) => self.describe_opening(p, stage),
             Event::Read(..) => format!("{who} read{s} it"),
-            Event::Met(body, present, quorate) => {
-                let body = self.names.body(body);
-                let what = if quorate { "" } else { ": too few for the quorum" };
-                format!("{body} meets, {} present{what}", words::people(present))
-            }
-            Event::Tabled(body, _, n) => {
-                let some = if n == 0 { "none".to_owned() } else { count(n) };
-                format!("{} considers it, {some} of those present may take part", self.names.body(body))
-            }
+            Event::Met(body, present, quorate) => describe_meeting(self.names.body(body), present, quorate),
+            Event::Tabled(body, _, n) => describe_agenda_item(self.names.body(body), n),
             Event::Voted(_, p, choice) => format!("{who} {}", self.describe_ballot(p, moment.tally.stage, choice, s)),
             Event::Marked(_, _, mark) => format!("{who} {}", words::mark(mark, s)),
             Event::Objected(_, _, ground) => format!("{who} object{s} ({})", words::ground(ground)),
             Event::Judged(_, p, upheld, judges) => {
                 describe_ruling(&who, moment.parties.len(), upheld, (judges, self.dismissal_reason(p, &moment.tally)))
             }
-            Event::StageEnded(p, stage, how) => {
-                let (scenario, stage) = (self.names.scenario, self.names.stage(self.world, p, stage));
-                stage_outcome::told(scenario, stage, &moment.tally, how, self.now) + &self.pivotal_note(p, stage, &moment.tally)
-            }
+            Event::StageEnded(p, stage, how) => self.describe_ending(p, stage, how, &moment.tally),
             Event::Escalated(p, stage) => format!("it is escalated to {}", self.names.stage(self.world, p, stage).name),
             Event::Revised(_) => "it goes back to its proposer, who concedes half".to_owned(),
             Event::Decided(p, outcome) => self.describe_outcome(p, outcome),
-            Event::Completed(p, cell) => {
-                let cell = &self.names.scenario.cells[cell.idx()].name;
-                format!("cell {cell} delivers it {}", self.time_since_submission(p))
-            }
+            Event::Completed(p, cell) => self.describe_delivery(p, cell),
             Event::Diverted(_, amount) => format!("{} of its money is diverted, unnoticed so far", money(amount)),
             Event::Discovered(_) => "the diversion of its money is discovered".to_owned(),
             Event::Decisive(..) => format!("{who} {are} decisive"),
@@ -75,6 +59,8 @@ impl Scene<'_> {
             Event::AdversaryDecisive(_) => "the adversary's insiders are decisive".to_owned(),
             Event::GaveNotice(_, reason) => format!("{who} give{s} notice: {}", words::reason(reason)),
             Event::TookBack(_) => format!("{who} withdraw{s} the notice"),
+            Event::Left(_, Reason::Dismissed, Money(0)) => format!("{who} {are} dismissed"),
+            Event::Left(_, Reason::Dismissed, amount) => format!("{who} {are} dismissed and leave{s} with {}", money(amount)),
             Event::Left(_, reason, Money(0)) => format!("{who} leave{s}: {}", words::reason(reason)),
             Event::Left(_, reason, amount) => format!("{who} leave{s} with {}: {}", money(amount), words::reason(reason)),
             Event::Skipped(_) => format!("{who} withhold{s} a payment that is due"),
@@ -85,9 +71,8 @@ impl Scene<'_> {
             Event::Recruited(_, price) => format!("the adversary recruits {who} for {}", money(price)),
             Event::Confessed(_) => format!("{who} expose{s} the adversary"),
             Event::Bribed(_, _, amount) => format!("{who} agree{s} to support it for {}", money(amount)),
-            Event::Voided(_) => "it is void: its proposer has lost the right to propose".to_owned(),
-            Event::OverLimit(_, SpendingControl::Reserve) => "it would break into the reserve".to_owned(),
-            Event::OverLimit(_, control) => format!("it exceeds {}", self.names.spending_control(control)),
+            Event::Voided(p) => format!("it is void: {}", self.void_reason(p)),
+            Event::OverLimit(p, control) => self.describe_excess(p, control),
             Event::Locked(source, stage) => self.describe_lock(source, stage),
             Event::Unlocked(source, stage) => format!("{} is no longer locked", self.stage_name(source, stage)),
             Event::Captured(means) => format!("the organisation counts as captured: {}", words::means(means)),
@@ -98,18 +83,34 @@ impl Scene<'_> {
             Event::Staked(_, _, amount) => format!("{who} stake{s} {}", money(amount)),
             Event::PaidBack(_, _, amount) => format!("{who} {are} paid {} for what was staked", money(amount)),
             Event::Recalled(body) => format!("the members of {} are recalled", self.names.body(body)),
-            Event::Charged(..) => format!("a case is opened against {who}"),
+            Event::Charged(_, _, cause) => describe_charge(&who, cause),
             Event::Suspended(_) => format!("{who} {are} suspended"),
             Event::Reinstated(_) => format!("{who} {are} reinstated"),
             Event::Cleared(_) => format!("{who} {are} cleared"),
             Event::Removed(_, body) => format!("{who} {are} removed from {}", self.names.body(body)),
             Event::Recovered(_, amount) => format!("{} of the stolen money is recovered", money(amount)),
-            Event::Audited(fee) => format!("an audit is held for {}", money(fee)),
+            Event::Audited(Money(0)) => "the accounts are audited".to_owned(),
+            Event::Audited(fee) => format!("the accounts are audited for {}", money(fee)),
             Event::Checked(_) => "it is checked before its next instalment".to_owned(),
             Event::Released(_, amount) => format!("an instalment of {} is paid", money(amount)),
-            Event::Cancelled(_, amount) => format!("its remaining instalments are cancelled, which frees {}", money(amount)),
+            Event::Cancelled(p, freed) => self.describe_cancellation(p, freed),
             Event::TookPart(_, part, entitled) => format!("{} of {} took part", words::people(part), count(entitled)),
         }
+    }
+
+    fn describe_opening(&self, p: ProposalId, stage: StageId) -> String {
+        let stage = self.names.stage(self.world, p, stage);
+        let body = self.names.decider(self.world, p, stage).map(|body| body.name.as_str());
+        format!("{} opens: {}", stage.name, stage_outcome::announced(stage, body, self.now, self.names.scenario.clock))
+    }
+
+    fn describe_ending(&self, p: ProposalId, stage: StageId, ending: Ending, tally: &Tally) -> String {
+        let stage = self.names.stage(self.world, p, stage);
+        stage_outcome::told(self.names.scenario, stage, tally, ending, self.now) + &self.pivotal_note(p, stage, tally)
+    }
+
+    fn describe_delivery(&self, p: ProposalId, cell: CellId) -> String {
+        format!("cell {} delivers it {}", self.names.scenario.cells[cell.idx()].name, self.time_since_submission(p))
     }
 
     fn describe_lock(&self, source: SourceId, stage: StageId) -> String {
@@ -130,6 +131,10 @@ impl Scene<'_> {
 
     fn describe_submission(&self, p: ProposalId) -> String {
         let table = self.world.proposals();
+        if let Some(aim) = self.motion_aim(p) {
+            let (who, name) = (self.names.party(table.proposer()[p.idx()]), self.names.proposal(self.world, p));
+            return format!("{who} brings a motion {aim} ({name}; {})", self.guilt(p));
+        }
         let (source, at) = (self.names.source(self.world, p), p.idx());
         let who = match source.pays {
             Pays::Work(_) if !table.adversary()[at] => format!("cell {}", source.name),
@@ -208,6 +213,9 @@ impl Scene<'_> {
 
     fn describe_outcome(&self, p: ProposalId, outcome: Outcome) -> String {
         let after = self.time_since_submission(p);
+        if let Some(aim) = self.motion_aim(p) {
+            return format!("the motion {aim} is {} {after}", words::motion_outcome(outcome));
+        }
         match outcome {
             Outcome::Executed => match self.names.source(self.world, p).pays {
                 Pays::Work(_) => format!("it is accepted {after} and waits for its cell"),
@@ -217,6 +225,7 @@ impl Scene<'_> {
                 },
                 Pays::AtOnce | Pays::Nothing => format!("it is carried out {after}"),
             },
+            Outcome::Unfunded if self.is_over_limit(p) => format!("it is accepted {after}, but not paid"),
             Outcome::Unfunded => format!("it is accepted {after}, but there is no money for it"),
             Outcome::Rejected => format!("it is rejected {after}"),
             Outcome::Lapsed => format!("it lapses {after}"),
@@ -229,6 +238,15 @@ impl Scene<'_> {
         let submitted = self.world.proposals().submitted()[p.idx()];
         after(self.names.scenario.clock, self.now.since(submitted))
     }
+}
+
+fn describe_meeting(body: &str, present: u32, is_quorate: bool) -> String {
+    format!("{body} meets, {} present{}", words::people(present), if is_quorate { "" } else { ": too few for the quorum" })
+}
+
+fn describe_agenda_item(body: &str, n_with_a_say: u32) -> String {
+    let some = if n_with_a_say == 0 { "none".to_owned() } else { count(n_with_a_say) };
+    format!("{body} considers it, {some} of those present may take part")
 }
 
 /// What became of objections.

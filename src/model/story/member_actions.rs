@@ -1,8 +1,9 @@
 //! Narrates one member's actions, by day and in total.
 
+use super::case_log::CaseLog;
 use super::event_sentences::Scene;
 use super::words::{self, counted};
-use crate::event::{Ballot, Event};
+use crate::event::{Ballot, Event, Reason};
 use folkmoot_base::units::{Money, PartyId, ProposalId};
 
 /// What a party did in a run.
@@ -38,7 +39,7 @@ impl Deeds {
     }
 
     /// What they come to, in sentences.
-    pub fn in_all(&self, scene: &Scene, party: PartyId) -> Vec<String> {
+    pub fn in_all(&self, scene: &Scene, party: PartyId, cases: &CaseLog) -> Vec<String> {
         let parties = scene.world.parties();
         let Deeds { n_proposals_read, n_ballots, n_votes_against, n_objections, n_struck, n_pivotal_stages, exit_payout } = *self;
         let name = scene.names.party(party);
@@ -56,6 +57,7 @@ impl Deeds {
         let there = if parties.active()[party.idx()] { "is still a member" } else { "has left" };
         let satisfaction = parties.satisfaction()[party.idx()];
         lines.push(format!("It submitted {brought}; it {there}, with a satisfaction of {satisfaction:.2}."));
+        lines.extend(super::summary::of_cases(cases, Some(party)));
         if let Some(row) = scene.world.treasury().funders().iter().find(|row| row.party == party) {
             let [pledged, paid, back] = [row.pledged, row.paid_in, exit_payout].map(|amount| scene.names.fmt_money(amount));
             lines.push(format!("Of {pledged} pledged it paid in {paid} and took back {back}."));
@@ -92,6 +94,8 @@ pub fn lines(scene: &Scene, party: PartyId, events: &[Event]) -> Vec<String> {
             Event::Judged(_, _, false, _) => said.push(format!("has its objection to {about} dismissed")),
             Event::GaveNotice(_, reason) => said.push(format!("gives notice: {}", words::reason(reason))),
             Event::TookBack(_) => said.push("withdraws its notice".to_owned()),
+            // A dismissal is told with its case.
+            Event::Left(_, Reason::Dismissed, _) => {}
             Event::Left(_, reason, amount) => said.push(format!("leaves with {}: {}", money(amount), words::reason(reason))),
             Event::Skipped(_) => said.push("withholds a payment that is due".to_owned()),
             Event::Drawn(..) => said.push(format!("is drawn for {about}")),

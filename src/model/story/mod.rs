@@ -13,8 +13,11 @@
 
 mod attack_plan;
 mod ballot_weight;
+mod case_log;
 pub mod constitution;
 pub mod control;
+mod control_sentences;
+mod control_summary;
 mod event_fields;
 mod event_grouping;
 mod event_sentences;
@@ -27,7 +30,7 @@ mod stage_tally;
 mod summary;
 pub mod words;
 
-pub use attack_plan::plan_in_words;
+pub use attack_plan::{describe_insiders, plan_in_words};
 pub use event_fields::{facts, name, outcome_word};
 pub use event_grouping::{Moment, Strand, party as party_of, proposal as proposal_of, strands};
 pub use event_sentences::Scene;

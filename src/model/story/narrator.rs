@@ -1,6 +1,7 @@
 //! The narrator: reports a whole run in brief, or one proposal or member in full.
 
-use super::event_grouping::{self, Moment, Strand, strands};
+use super::case_log::{CaseLog, accused, is_sanction};
+use super::event_grouping::{self, Moment, Strand, strands_by};
 use super::event_sentences::Scene;
 use super::member_actions::Deeds;
 use super::names::Names;
@@ -30,13 +31,15 @@ pub struct Teller<'s> {
     /// The proposal that was asked about, once it has been submitted.
     pub chosen: Option<ProposalId>,
     member_actions: Deeds,
+    cases: CaseLog,
 }
 
 impl<'s> Teller<'s> {
     /// A listener for one run of a scenario.
     pub fn new(scenario: &'s Scenario, focus: Focus) -> Teller<'s> {
         let display_names = Names::of(scenario);
-        Teller { display_names, focus, stage_tallies: Tallies::default(), chosen: None, member_actions: Deeds::default() }
+        let (stage_tallies, member_actions, cases) = Default::default();
+        Teller { display_names, focus, stage_tallies, chosen: None, member_actions, cases }
     }
 
     /// Takes in a tick and tells it: one line per proposal, party or matter that there is something to say about, none on a
@@ -44,17 +47,22 @@ impl<'s> Teller<'s> {
     pub fn hear(&mut self, world: &World, events: &[Event]) -> Vec<String> {
         let now = last_tick(world);
         self.select_proposals(world, events);
-        let strands = strands(now, events, world.closings(), &mut self.stage_tallies);
+        let strands = strands_by(now, events, world.closings(), &mut self.stage_tallies, |event| self.cases.record(world, event));
         let scene = Scene { names: &self.display_names, world, now };
         match self.focus {
             Focus::Everything => strands.iter().filter_map(|strand| summarise_event_group(&scene, strand)).collect(),
             Focus::Proposal(_) => {
                 let chosen = strands.iter().find(|strand| strand.about.is_some() && strand.about == self.chosen);
-                Vec::from_iter(chosen.and_then(|strand| narrate(&scene, strand, DetailLevel::Proposal)).map(capitalise_line))
+                let own = chosen.and_then(|strand| narrate(&scene, strand, DetailLevel::Proposal)).map(capitalise_line);
+                let motions = strands.iter().filter(|strand| strand.about.is_some_and(|p| self.follows_from_chosen(p)));
+                own.into_iter().chain(motions.filter_map(|strand| summarise_event_group(&scene, strand))).collect()
             }
             Focus::Party(party) => {
                 self.member_actions.take_in(party, events);
-                let own = |strand: &&Strand| strand.about.is_some_and(|p| world.proposals().proposer()[p.idx()] == party);
+                let sanctions = |moment: &Moment| is_sanction(&moment.event) && moment.parties.contains(&party);
+                let own = |strand: &&Strand| {
+                    strand.about.is_some_and(|p| concerns(world, p, party)) || strand.moments.iter().any(sanctions)
+                };
                 let doings = super::member_actions::lines(&scene, party, events);
                 let own = strands.iter().filter(own).filter_map(|strand| summarise_event_group(&scene, strand));
                 doings.into_iter().chain(own).collect()
@@ -65,26 +73,36 @@ impl<'s> Teller<'s> {
     /// The events of a tick that it tells, for programs. Not to be mixed with [`Teller::hear`].
     pub fn facts(&mut self, world: &World, events: &[Event]) -> Vec<serde_json::Value> {
         self.select_proposals(world, events);
-        let own = |p: ProposalId, party: PartyId| world.proposals().proposer()[p.idx()] == party;
-        let wanted = |event: &&Event| match self.focus {
-            Focus::Everything => true,
-            Focus::Proposal(_) => self.chosen.is_some() && event_grouping::proposal(event) == self.chosen,
-            Focus::Party(party) => {
-                event_grouping::party(event) == Some(party) || event_grouping::proposal(event).is_some_and(|p| own(p, party))
-            }
-        };
-        let now = last_tick(world);
-        events.iter().filter(wanted).map(|event| super::event_fields::facts(&self.display_names, world, now, event)).collect()
+        let (now, mut facts) = (last_tick(world), Vec::new());
+        for event in events {
+            let about = self.cases.record(world, event);
+            let is_wanted = match self.focus {
+                Focus::Everything => true,
+                Focus::Proposal(_) => about.is_some_and(|p| self.chosen == Some(p) || self.follows_from_chosen(p)),
+                Focus::Party(party) => {
+                    event_grouping::party(event) == Some(party) || about.is_some_and(|p| concerns(world, p, party))
+                }
+            };
+            facts.extend(is_wanted.then(|| super::event_fields::facts(&self.display_names, world, now, event)));
+        }
+        facts
     }
 
     /// What it comes to at the end, in sentences.
     pub fn in_all(&self, world: &World) -> Vec<String> {
         let scene = Scene { names: &self.display_names, world, now: last_tick(world) };
         match self.focus {
-            Focus::Everything => super::summary::of_run(&scene),
-            Focus::Proposal(_) => self.chosen.map_or_else(Vec::new, |proposal| super::summary::of_proposal(&scene, proposal)),
-            Focus::Party(party) => self.member_actions.in_all(&scene, party),
+            Focus::Everything => super::summary::of_run(&scene, &self.cases),
+            Focus::Proposal(_) => {
+                self.chosen.map_or_else(Vec::new, |proposal| super::summary::of_proposal(&scene, proposal, &self.cases))
+            }
+            Focus::Party(party) => self.member_actions.in_all(&scene, party, &self.cases),
         }
+    }
+
+    /// Returns whether a proposal is a motion to which the chosen one gave rise.
+    fn follows_from_chosen(&self, proposal: ProposalId) -> bool {
+        self.chosen.is_some() && self.cases.origin(proposal) == self.chosen
     }
 
     fn select_proposals(&mut self, world: &World, events: &[Event]) {
@@ -97,6 +115,11 @@ impl<'s> Teller<'s> {
             }
         }
     }
+}
+
+/// Returns whether a proposal is a member's own, or a motion against that member.
+fn concerns(world: &World, proposal: ProposalId, party: PartyId) -> bool {
+    world.proposals().proposer()[proposal.idx()] == party || accused(world, proposal) == Some(party)
 }
 
 /// The tick that the world has just been through.
@@ -115,7 +138,11 @@ fn summarise_event_group(scene: &Scene, strand: &Strand) -> Option<String> {
 }
 
 fn narrate(scene: &Scene, strand: &Strand, story: DetailLevel) -> Option<String> {
-    let sentences = strand.moments.iter().filter(|moment| min_detail_level(moment) <= story).map(|moment| scene.sentence(moment));
+    // A check that finds nothing is left to the proposal's own story.
+    let is_discovered = strand.moments.iter().any(|moment| matches!(moment.event, Event::Discovered(_)));
+    let is_told =
+        |moment: &&Moment| min_detail_level(moment) <= story || is_discovered && matches!(moment.event, Event::Checked(_));
+    let sentences = strand.moments.iter().filter(is_told).map(|moment| scene.sentence(moment));
     let sentences: Vec<String> = sentences.collect();
     (!sentences.is_empty()).then(|| sentences.join("; ") + ".")
 }
@@ -123,7 +150,10 @@ fn narrate(scene: &Scene, strand: &Strand, story: DetailLevel) -> Option<String>
 /// A line that begins with a word of ours takes a capital; one that begins with a name of the scenario's stays as it is.
 fn capitalise_line(line: String) -> String {
     let ideas = line.split(' ').nth(1).is_some_and(|word| word.starts_with("idea"));
-    let ours = ideas || ["cell ", "the adversary", "the organisation"].iter().any(|start| line.starts_with(start));
+    let ours = ideas
+        || ["cell ", "the adversary", "the organisation", "the accounts", "the motion"]
+            .iter()
+            .any(|start| line.starts_with(start));
     if ours { capital(&line) } else { line }
 }
 
@@ -153,6 +183,7 @@ fn min_detail_level(moment: &Moment) -> DetailLevel {
         | Event::Tabled(..)
         | Event::Voted(..)
         | Event::Marked(..)
+        | Event::Checked(_)
         | Event::Drawn(..) => DetailLevel::Proposal,
         _ => DetailLevel::Run,
     }

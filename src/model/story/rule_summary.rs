@@ -9,7 +9,8 @@ use folkmoot_base::rules::{Article, Asks};
 use folkmoot_base::text::{capital, is_plural, part};
 use folkmoot_base::units::{BodyId, Money};
 
-/// A sentence for each stage that a request may pass through, in order, stages that only an escalation opens left out.
+/// A sentence for each stage that a request may pass through, in order, stages that only an escalation opens left out; then
+/// one for each control on the money.
 pub fn rules(scenario: &Scenario) -> Vec<String> {
     let Some(source) = scenario.dearest_source() else { return Vec::new() };
     let source = &scenario.sources[source.idx()];
@@ -26,7 +27,7 @@ pub fn rules(scenario: &Scenario) -> Vec<String> {
         let comes_after = in_order[..at].iter().any(|before| before.guard.holds(costs));
         stage_sentence(scenario, route, stage, &who(stage), comes_after)
     };
-    in_order.iter().enumerate().map(told).collect()
+    in_order.iter().enumerate().map(told).chain(super::control_summary::controls(scenario, source)).collect()
 }
 
 /// Who may bring such requests, how many and how soon, in one sentence; `None` where anybody may at any time.
@@ -51,6 +52,7 @@ pub fn members(scenario: &Scenario, body: BodyId) -> String {
     let all = sized_body(&name, n);
     match (body.drawn, &body.elected) {
         (Some(drawn), _) => format!("{} drawn from {all}", count(drawn.min(n))),
+        (None, Some(_)) if !body.ex_officio.is_empty() => sized_body(&name, body.seats(&scenario.groups)),
         (None, Some(elected)) => sized_body(&format!("elected {name}"), elected.seats.min(n)),
         (None, None) => all,
     }
@@ -105,7 +107,8 @@ fn describe_rule(scenario: &Scenario, route: &[Stage], stage: &Stage, who: &str)
 
 /// Who stays out, and how many requests there may be at a time.
 fn describe_restrictions(scenario: &Scenario, stage: &Stage) -> String {
-    let recusal = stage.recuses_proposer.then(|| "; whoever asks has no say".to_owned());
+    let or_benefits = if stage.recuses_beneficiaries { " or benefits" } else { "" };
+    let recusal = stage.recuses_proposer.then(|| format!("; whoever asks{or_benefits} has no say"));
     let capacity = stage.at_a_time.map(|n| format!("; {} at a time", counted(n, "request")));
     let rate = stage.one_per.map(|every| format!("; one request every {}", length(scenario.clock, every)));
     [recusal, capacity, rate].into_iter().flatten().collect()

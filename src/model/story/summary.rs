@@ -1,18 +1,21 @@
 //! The closing summary of a run or proposal, read from the columns.
 
+use super::case_log::CaseLog;
+use super::event_grouping;
 use super::event_sentences::Scene;
 use super::names::Names;
 use super::words::{self, after, counted};
-use crate::event::Outcome;
+use crate::event::{Event, Outcome, Reason};
 use crate::world::World;
-use folkmoot_base::units::{ProposalId, Tick};
+use folkmoot_base::units::{Money, PartyId, ProposalId, Tick};
 
-/// Proposals by how they ended, and the money.
-pub fn of_run(scene: &Scene) -> Vec<String> {
+/// Proposals by how they ended, the cases and the money. Motions do not count as proposals.
+pub fn of_run(scene: &Scene, cases: &CaseLog) -> Vec<String> {
     let (world, scenario) = (scene.world, scene.names.scenario);
     let table = world.proposals();
     let n = |wanted: &dyn Fn(usize) -> bool| {
-        u32::try_from((0..table.count()).filter(|row| wanted(*row)).count()).expect("proposals are counted in u32")
+        let rows = (0..table.count()).filter(|row| table.subject()[*row].is_none() && wanted(*row));
+        u32::try_from(rows.count()).expect("proposals are counted in u32")
     };
     let ended = |outcome: Outcome| {
         let ended = n(&|row| table.outcome()[row] == Some(outcome));
@@ -23,8 +26,7 @@ pub fn of_run(scene: &Scene) -> Vec<String> {
     let open = n(&|row| table.outcome()[row].is_none());
     parts.extend((open > 0).then(|| format!("{open} still open")));
     let executed = |row: usize| table.outcome()[row] == Some(Outcome::Executed);
-    let is_paid_at_once = |row: usize| scenario.sources[table.source()[row].idx()].pays == crate::scenario::Pays::AtOnce;
-    let done = n(&|row| table.completed()[row] != Tick::NEVER || is_paid_at_once(row) && executed(row));
+    let done = n(&|row| table.completed()[row] != Tick::NEVER);
     let all = counted(n(&|_| true), "proposal");
     let stopped = |row: usize| matches!(table.outcome()[row], Some(Outcome::Rejected | Outcome::Lapsed | Outcome::Withdrawn));
     // Errors are counted as metrics count them: after the warm-up, and where the longest way through the route had time.
@@ -46,40 +48,80 @@ pub fn of_run(scene: &Scene) -> Vec<String> {
             if n(&|row| !settled(row)) > 0 { " (counting, as the metrics do, only those with time to be decided)" } else { "" },
         ),
     ];
+    lines.extend(of_cases(cases, None));
     lines.extend(money_summary(scene.names, world));
     lines
 }
 
+/// Counts the cases and sanctions against one member, or against all; `None` if there were none.
+pub fn of_cases(cases: &CaseLog, member: Option<PartyId>) -> Option<String> {
+    let part = |what: &str, is_wanted: fn(&Event) -> bool| {
+        let n = cases.count(|event| is_wanted(event) && (member.is_none() || event_grouping::party(event) == member));
+        (n > 0).then(|| counted(n, what))
+    };
+    let parts = [
+        part("case", |event| matches!(event, Event::Charged(..))),
+        part("suspension", |event| matches!(event, Event::Suspended(_))),
+        part("dismissal", |event| matches!(event, Event::Left(_, Reason::Dismissed, _))),
+        part("acquittal", |event| matches!(event, Event::Cleared(_))),
+        part("removal", |event| matches!(event, Event::Removed(..))),
+    ];
+    let parts: Vec<String> = parts.into_iter().flatten().collect();
+    (!parts.is_empty()).then(|| format!("Sanctions: {}.", parts.join(", ")))
+}
+
 fn money_summary(names: &Names, world: &World) -> Option<String> {
     let pool = world.treasury();
-    let all = [pool.paid_in(), pool.free() + pool.budgeted(), pool.committed(), pool.spent(), pool.diverted(), pool.returned()];
+    let all = [pool.paid_in(), pool.at_hand(), pool.committed(), pool.spent(), pool.diverted(), pool.returned()];
     let [paid_in, free, committed, spent, diverted, returned] = all.map(|amount| names.fmt_money(amount));
+    let if_any = |amount: Money, what: &str| {
+        if amount > Money(0) { format!(", {} {what}", names.fmt_money(amount)) } else { String::new() }
+    };
+    let (recovered, audits) = (if_any(pool.recovered(), "recovered"), if_any(pool.audit_fees(), "paid for audits"));
     pool.is_limited().then(|| {
         format!(
-            "Money: {paid_in} paid in; {spent} spent, {committed} committed to work, {diverted} diverted, {returned} refunded, \
-             {free} left."
+            "Money: {paid_in} paid in{recovered}; {spent} spent{audits}, {committed} committed to work, {diverted} diverted, \
+             {returned} refunded, {free} left."
         )
     })
 }
 
 /// What became of a proposal.
-pub fn of_proposal(scene: &Scene, p: ProposalId) -> Vec<String> {
+pub fn of_proposal(scene: &Scene, p: ProposalId, cases: &CaseLog) -> Vec<String> {
     let Scene { names, world, .. } = *scene;
     let (table, at, clock) = (world.proposals(), p.idx(), names.scenario.clock);
     let name = names.proposal(world, p);
     let elapsed = |until: Tick| after(clock, until.since(table.submitted()[at]));
+    let word = if table.subject()[at].is_some() { words::motion_outcome } else { words::outcome };
     let end = match table.outcome()[at] {
-        Some(outcome) => format!("{} {}", words::outcome(outcome), elapsed(table.decided()[at])),
+        Some(outcome) => format!("{} {}", word(outcome), elapsed(table.decided()[at])),
         None => "still open at the end".to_owned(),
     };
+    if let Some(aim) = scene.motion_aim(p) {
+        let origin = cases.origin(p).map_or_else(String::new, |origin| format!(" over {}", names.proposal(world, origin)));
+        let proposer = names.party(table.proposer()[at]);
+        return vec![format!("{name}: {end}; {}.", scene.guilt(p)), format!("A motion {aim}{origin}, brought by {proposer}.")];
+    }
     let done = match (table.completed()[at], table.outcome()[at]) {
+        (Tick::NEVER, _) if cases.freed(p).is_some() => ", then cancelled".to_owned(),
         (Tick::NEVER, Some(Outcome::Executed)) if names.source(world, p).cell().is_some() => {
             ", not delivered by the end".to_owned()
         }
         (Tick::NEVER, _) => String::new(),
+        (done, _) if done == table.decided()[at] && names.source(world, p).cell().is_none() => String::new(),
         (done, _) => format!(", delivered {}", elapsed(done)),
     };
-    vec![format!("{name}: {end}{done}; {}.", describe_correctness(scene, p)), about(names, world, p)]
+    let lines = [format!("{name}: {end}{done}; {}.", describe_correctness(scene, p)), about(names, world, p)];
+    lines.into_iter().chain(describe_loss(scene, p, cases)).collect()
+}
+
+/// What a theft took in the end, if instalments or recovery kept that below what was planned.
+fn describe_loss(scene: &Scene, p: ProposalId, cases: &CaseLog) -> Option<String> {
+    let (table, money) = (scene.world.proposals(), |amount| scene.names.fmt_money(amount));
+    let (planned, stolen) = (table.diverted()[p.idx()], table.stolen()[p.idx()]);
+    let recovered = cases.recovered(p).map_or_else(String::new, |amount| format!(", and {} was recovered", money(amount)));
+    (stolen > Money(0) && (stolen < planned || !recovered.is_empty()))
+        .then(|| format!("Of {} that it was to divert, {} was paid out{recovered}.", money(planned), money(stolen)))
 }
 
 /// Whether that was right.

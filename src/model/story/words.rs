@@ -122,6 +122,15 @@ pub fn outcome(outcome: Outcome) -> &'static str {
     }
 }
 
+/// How a motion ended, after `is`.
+pub(super) fn motion_outcome(outcome: Outcome) -> &'static str {
+    match outcome {
+        Outcome::Executed | Outcome::Unfunded => "carried",
+        Outcome::Lapsed => "left to lapse",
+        Outcome::Rejected | Outcome::Withdrawn => self::outcome(outcome),
+    }
+}
+
 /// What weighed most on a party that leaves, after `because`.
 pub fn reason(reason: Reason) -> &'static str {
     match reason {

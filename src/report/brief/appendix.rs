@@ -21,6 +21,16 @@ fn criterion_labels(row: Row) -> [&'static str; 3] {
     }
 }
 
+/// As [`criterion_labels`], but the money lost is named for what it is under sanctions, audits or instalments.
+fn labels_in(context: &Context, row: Row) -> [&'static str; 3] {
+    match row {
+        Row::Taken if !context.controls.is_empty() => {
+            ["money lost", "money_diverted - money_recovered + control_cost", "major units"]
+        }
+        _ => criterion_labels(row),
+    }
+}
+
 /// Formats a value of a criterion: shares as percentages, with two decimals below 1 000.
 fn format_value(row: Row, value: f64) -> String {
     let value = if row == Row::Taken || row.is_wait() { value } else { 100.0 * value };
@@ -59,7 +69,7 @@ fn means_table(context: &Context) -> Appendix {
         mean + &interval + &some
     };
     let line = |row: Row| {
-        let [name, metric, unit] = criterion_labels(row);
+        let [name, metric, unit] = labels_in(context, row);
         let cells = (0..trials.sets()).map(|set| cell(set, row));
         [format!("{name}: {metric}, {unit}")].into_iter().chain(cells).collect()
     };
@@ -79,7 +89,7 @@ fn differences_table(context: &Context) -> Appendix {
         format!("{} ({} to {})", format_value(row, found.difference), format_value(row, low), format_value(row, high))
     };
     let line =
-        |row: Row| [criterion_labels(row)[0].to_owned()].into_iter().chain(others.iter().map(|&set| cell(set, row))).collect();
+        |row: Row| [labels_in(context, row)[0].to_owned()].into_iter().chain(others.iter().map(|&set| cell(set, row))).collect();
     Appendix {
         title: format!("Less what {} has, trial by trial under the same dice", context.name(best)),
         head: ["what is compared".to_owned()].into_iter().chain(others.iter().map(|&set| context.names[set].clone())).collect(),
@@ -108,16 +118,26 @@ pub fn assumption_rows(context: &Context) -> Vec<Vec<String>> {
     rows
 }
 
+/// The metrics by which the money lost differs from the money stolen.
+const ADJUSTMENTS: [&str; 2] = ["money_recovered", "control_cost"];
+
 /// Returns a CSV table with one row per run and rule set.
 pub fn trials_csv(trials: &Trials, sets: &[Set]) -> Vec<u8> {
     let head =
         ["trial", "rule_set"].map(str::to_owned).into_iter().chain(Row::ALL.map(|row| criterion_labels(row)[1].to_owned()));
-    // The page inverts `survived` so that less is always better; the table has the metric itself.
-    let cell = |row: Row, value: Option<f64>| {
-        value.map_or_else(String::new, |value| if row == Row::Failed { 1.0 - value } else { value }.to_string())
-    };
+    let head = head.chain(ADJUSTMENTS.map(str::to_owned));
+    let adjustments = Vec::from_iter((0..trials.sets()).map(|set| ADJUSTMENTS.map(|id| trials.control_values(set, id))));
     let record = |trial: usize, set: usize| {
-        let cells = Row::ALL.map(|row| cell(row, trials.value(set, trial, row)));
+        let [recovered, fees] = adjustments[set].each_ref().map(|values| values[trial]);
+        // The page inverts `survived` and adjusts `money_diverted`; the table has the metrics themselves.
+        let metric = |row: Row, value: f64| match row {
+            Row::Failed => 1.0 - value,
+            Row::Taken => (100.0 * (value + recovered.unwrap_or(0.0) - fees.unwrap_or(0.0))).round().abs() / 100.0,
+            _ => value,
+        };
+        let values = Row::ALL.map(|row| trials.value(set, trial, row).map(|value| metric(row, value)));
+        let cells =
+            values.into_iter().chain([recovered, fees]).map(|value| value.map_or_else(String::new, |value| value.to_string()));
         [trial.to_string(), sets[set].name.clone()].into_iter().chain(cells).collect::<Vec<String>>()
     };
     let rows = (0..trials.n()).flat_map(|trial| (0..trials.sets()).map(move |set| (trial, set)));

@@ -14,8 +14,9 @@ pub fn comparison_rows(context: &Context) -> Vec<Aspect> {
     let (least, most) = paid_in.fold((f64::INFINITY, 0.0_f64), |(least, most), paid| (least.min(paid), most.max(paid)));
     let total = if least >= 0.9 * most { context.money(most, 0.005 * most) } else { "all that is".to_owned() };
     let wait_unit = trials.kind_of_wait().map_or("half wait no longer".to_owned(), |kind| format!("median of {kind} decisions"));
+    let (loss, net) = if context.controls.is_empty() { ("Money stolen", "") } else { ("Money lost", ", after recovery") };
     let candidates = [
-        (Row::Taken, "Money stolen", format!("of {total} paid in")),
+        (Row::Taken, loss, format!("of {total} paid in{net}")),
         (Row::Paid, "Dishonest requests paid", "of 100 such".to_owned()),
         (Row::Harmful, "Bad ideas paid", "of 100 meant well, but harmful".to_owned()),
         (Row::Stopped, "Good requests stopped", "of 100 such".to_owned()),
@@ -30,7 +31,8 @@ pub fn comparison_rows(context: &Context) -> Vec<Aspect> {
     let differs = |row: Row| (0..trials.sets()).any(|one| (0..one).any(|other| trials.is_apart(row, [one, other])));
     let is_shown = |row: Row| {
         has_values(row)
-            && (row != Row::Taken || has_values(Row::Paid))
+            && (row != Row::Taken || has_values(Row::Paid) || (0..trials.sets()).any(|set| trials.typical(set, row) > Some(0.0)))
+            && (row != Row::Paid || !has_values(Row::Taken))
             && (!matches!(row, Row::Open | Row::Unpaid) || differs(row))
             && (row != Row::Long || differs(row) && !differs(Row::Wait))
     };
@@ -46,7 +48,7 @@ pub fn comparison_rows(context: &Context) -> Vec<Aspect> {
     };
     // All shares have one axis, so that their bars can be compared.
     let is_share = |row: &Row| *row != Row::Taken && !row.is_wait();
-    let share_axis_end = Row::ALL.into_iter().filter(is_share).map(axis_end).fold(0.0, f64::max);
+    let share_axis_end = Row::ALL.into_iter().filter(|row| is_share(row) && is_shown(*row)).map(axis_end).fold(0.0, f64::max);
     let scale = |row: Row| if is_share(&row) { share_axis_end } else { axis_end(row) };
     let build_row = |(row, label, unit): (Row, &str, String)| {
         let on_scale = |value: f64| if scale(row) > 0.0 { value / scale(row) } else { 0.0 };
@@ -71,7 +73,7 @@ pub fn comparison_rows(context: &Context) -> Vec<Aspect> {
         let leads = matches!(context.verdict, Verdict::Better(leading, _) if leading == row);
         Aspect { label: label.to_owned(), unit, leads, cells }
     };
-    shown.map(build_row).collect()
+    shown.map(build_row).chain(super::control_costs::rows(context)).collect()
 }
 
 /// Compares a rule set with the best one on a criterion.

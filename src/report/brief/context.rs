@@ -21,12 +21,20 @@ pub struct Context<'a> {
     /// The runner-up.
     pub next: usize,
     pub verdict: Verdict,
+    /// The metrics of the sanctions, audits and instalments that any rule set has.
+    pub controls: Vec<&'static str>,
 }
 
 impl<'a> Context<'a> {
     pub fn new(scenarios: &'a [Scenario], names: &'a [String], brief: &'a Brief) -> Self {
         let Brief { trials, choice, .. } = brief;
-        Context { scenarios, names, brief, trials, best: choice.best, next: choice.next, verdict: Verdict::new(brief) }
+        let controls = crate::metrics::control_metrics(scenarios);
+        Context { scenarios, names, brief, trials, best: choice.best, next: choice.next, verdict: Verdict::new(brief), controls }
+    }
+
+    /// Returns the word for the money of [`Row::Taken`]. With controls it is net of recovery and includes the cost of audits.
+    pub fn lost(&self) -> &'static str {
+        if self.controls.is_empty() { "stolen" } else { "lost" }
     }
 
     /// Returns the name of a rule set in quotation marks.

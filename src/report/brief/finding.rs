@@ -58,7 +58,7 @@ pub fn headline(context: &Context) -> (String, String) {
     let shown = pair.map(|set| context.rounded_stolen(set));
     let more_stolen = trials.surely_more(Row::Taken, pair).filter(|_| shown[0] > shown[1]).map(|more| {
         let little = if more < trials.matters(Row::Taken) { ", less than 1 % of the money" } else { "" };
-        format!("But {} more is stolen{little}.", context.stolen_difference([next, best]))
+        format!("But {} more is {}{little}.", context.stolen_difference([next, best]), context.lost())
     });
     let more_harmful = context.material_excess(Row::Harmful, pair).map(|_| {
         let [own, other] = percent(Row::Harmful);
@@ -66,8 +66,17 @@ pub fn headline(context: &Context) -> (String, String) {
         format!("{but}{a}{also} pays {own} of 100 bad ideas, not {other}.")
     });
     let slower = describe_delay(trials, pair, if more_stolen.is_some() || more_harmful.is_some() { "A" } else { "But a" });
-    let drawbacks: Vec<String> =
-        [also, more_stolen, more_harmful, slower, describe_third_rule_set(context)].into_iter().flatten().collect();
+    let drawbacks: Vec<String> = [
+        also,
+        more_stolen,
+        more_harmful,
+        slower,
+        super::control_costs::describe_drawbacks(context),
+        describe_third_rule_set(context),
+    ]
+    .into_iter()
+    .flatten()
+    .collect();
     (title, drawbacks.join(" "))
 }
 

@@ -5,6 +5,7 @@
 mod appendix;
 mod comparison_table;
 mod context;
+mod control_costs;
 mod finding;
 mod numbers;
 mod page;

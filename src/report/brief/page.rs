@@ -72,7 +72,8 @@ fn describe_theft_attempt(attempt: &Attempt, context: &Context) -> Episode {
     let timeline = |end: &End| {
         let day = format!("{:.0}", end.days);
         let remark = match (end.paid, end.noticed) {
-            (true, Some(day)) => format!("noticed on day {day:.0}, too late"),
+            (true, Some(day)) if context.controls.is_empty() => format!("noticed on day {day:.0}, too late"),
+            (true, Some(day)) => format!("noticed on day {day:.0}"),
             (true, None) => "nobody notices".to_owned(),
             (false, _) => end.why.clone(),
         };
@@ -104,10 +105,11 @@ fn describe_no_remedy(context: &Context) -> String {
 fn describe_remedy(change: &Remedy, context: &Context) -> String {
     let taken = |[before, after]: [f64; 2]| [after, before].map(|taken| context.money(taken, 0.05 * taken));
     let ([now, before], [then, otherwise]) = (taken(change.taken), taken(change.supposed));
+    let lost = context.lost();
     let [wait, longer] = change.wait.map(format_wait);
     let delay = if wait == longer { "Half still wait no longer than".to_owned() } else { format!("Half wait {longer}, not") };
     format!(
-        "\u{201c}{}\u{201d} Then {now} is stolen, not {before}; if {}, {then}, not {otherwise}. {delay} {wait}.",
+        "\u{201c}{}\u{201d} Then {now} is {lost}, not {before}; if {}, {then}, not {otherwise}. {delay} {wait}.",
         capital(change.rule[1].trim_start_matches("Then, ")),
         nearest_reversing_condition(&context.brief.switches[change.switch])
     )

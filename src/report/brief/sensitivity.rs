@@ -189,7 +189,7 @@ fn describe_advantage(context: &Context, step: &Reply, other: usize) -> String {
         (_, Some(mean)) => of_hundred(mean),
     });
     let better = match row {
-        Row::Taken | Row::Paid => return format!("{own} stolen, not {other}"),
+        Row::Taken | Row::Paid => return format!("{own} {}, not {other}", context.lost()),
         Row::Failed => return format!("{own} of 100 stand still, not {other}"),
         Row::Harmful => format!("{own} of 100 bad ideas paid, not {other}"),
         Row::Stopped => format!("{own} of 100 good requests stopped, not {other}"),
@@ -212,12 +212,12 @@ fn compare_stolen(context: &Context, pair: [&Means; 2]) -> String {
     let [own, other] = taken.map(|mean| format_stolen(context, mean));
     match taken {
         [0.0, 0.0] => "as safe".to_owned(),
-        _ if own == other => format!("{own} stolen either way"),
+        _ if own == other => format!("{own} {} either way", context.lost()),
         // Quoting two nearly equal amounts would suggest that one rule set is safer.
         [one, two] if (one - two).abs() <= 0.1 * one.max(two) => {
-            format!("about {} stolen either way", if one > two { own } else { other })
+            format!("about {} {} either way", if one > two { own } else { other }, context.lost())
         }
-        _ => format!("{own} stolen, not {other}"),
+        _ => format!("{own} {}, not {other}", context.lost()),
     }
 }
 
@@ -246,7 +246,7 @@ pub fn describe_decision(context: &Context) -> String {
         more(Row::Unpaid).map(|more| format!("no money for {} more of 100 that are accepted", percent(Row::Unpaid, more))),
         more(Row::Harmful).map(|more| format!("{} more of 100 bad ideas paid", percent(Row::Harmful, more))),
         more(Row::Failed).map(|more| format!("{} more of 100 organisations at a standstill", percent(Row::Failed, more))),
-        more(Row::Taken).map(|_| format!("{} more stolen", context.stolen_difference([best, other]))),
+        more(Row::Taken).map(|_| format!("{} more {}", context.stolen_difference([best, other]), context.lost())),
     ];
     let costs: Vec<String> = costs.into_iter().flatten().collect();
     if !verdict.is_clear() && !is_ever_better(context, [best, other]) {
@@ -259,7 +259,7 @@ pub fn describe_decision(context: &Context) -> String {
     };
     // Drawbacks are listed with the savings, and only if there is a clear recommendation.
     let saves = trials.surely_more(Row::Taken, [best, other]).map(|_| context.stolen_difference([other, best]));
-    let saves = saves.map_or_else(String::new, |less| format!(", but {less} less stolen"));
+    let saves = saves.map_or_else(String::new, |less| format!(", but {less} less {}", context.lost()));
     let is_shown = !costs.is_empty() && verdict.is_clear();
     let then = if is_shown { format!(": {name} would mean {}{saves}", words::list(&costs)) } else { String::new() };
     if let [case] = cases.as_slice() {

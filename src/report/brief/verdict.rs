@@ -51,5 +51,7 @@ fn are_equivalent(trials: &Trials) -> bool {
         let interval = trials.apart(row, [0, set]).as_ref().map(bounds);
         interval.is_none_or(|(low, high)| low >= -trials.matters(row) && high <= trials.matters(row))
     };
-    (1..trials.sets()).all(|set| Row::ALL.into_iter().all(|row| is_tie(set, row)))
+    // The share of dishonest proposals paid counts only where there is no amount of money to compare.
+    let counts = |row: &Row| *row != Row::Paid || trials.typical(0, Row::Taken).is_none();
+    (1..trials.sets()).all(|set| Row::ALL.into_iter().filter(counts).all(|row| is_tie(set, row)))
 }

@@ -149,6 +149,9 @@ impl Scenario {
             "hours.item" => self.bodies.iter().any(|body| body.meets.is_some()),
             "leverage.deference" => self.bodies.iter().any(|body| body.kind == BodyKind::TopLevelCell),
             "feelings.waiting" => !matches!(self.organisation.exit.takes, Takes::ProRata | Takes::Nothing),
+            "sanctions.inquiry" | "sanctions.recover.share" | "sanctions.recover.takes" | "audit.finds" => {
+                self.organisation.adversary.is_some()
+            }
             key => !key.starts_with("captured.") || self.organisation.adversary.is_some(),
         }
     }

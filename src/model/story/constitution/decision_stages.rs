@@ -53,13 +53,17 @@ impl TextRenderer<'_> {
         };
         Prose::of(format!("{who} may make a proposal"))
             .and_if(!kind.moves_money, "a proposal may not ask for money")
-            .and_if(sources().any(|source| source.pays == Pays::Budgets), "it may divide money among the budgets of the teams")
+            .and_if(
+                sources().any(|source| source.pays == Pays::Budgets && source.refills.is_none()),
+                "it may divide money among the budgets of the teams",
+            )
             .and_any(sources().filter_map(|source| source.expels).map(expels))
             .and_any(rule.open_at_most.map(open))
             .and_any(rule.again_after.map(pause))
             .and_any(rule.holding.map(holding))
             .and_if(rule.bars_thieves, "a member caught stealing may make no more proposals, and any open ones are void")
             .and_if(kind.route.is_empty(), "every proposal is accepted as it is made")
+            .then(self.payment_clause(id))
     }
 
     fn stage_clause(&self, kind: KindId, at: usize) -> Prose {
@@ -83,7 +87,9 @@ impl TextRenderer<'_> {
         let pace = |period| format!("one proposal enters this step every {}; the others wait in order", self.fmt_time(period));
         rule.provisions(&article)
             .then(rule.counts_weight().then(|| rule.weighting().provisions()))
+            .and_any(stage.chair.map(|chair| format!("the casting vote belongs to the {}", self.scenario.people(chair.idx()))))
             .and_if(stage.recuses_proposer, "its proposer has no say")
+            .and_if(stage.recuses_beneficiaries, "nobody who benefits from it has a say")
             .then(self.objection_clause(kind, stage))
             .and_any(
                 stage.lapses_after.map(|limit| format!("a proposal that is still open after {} lapses", self.fmt_time(limit))),
@@ -134,6 +140,7 @@ impl TextRenderer<'_> {
         let (n, s) = if seats == 1 { (String::new(), "") } else { (count(seats) + " ", "s") };
         let who = match (body.drawn, &body.elected) {
             (Some(_), _) => format!("the {n}member{s} drawn from the {name}"),
+            (None, Some(_)) if !body.ex_officio.is_empty() => format!("the {n}member{s} of the {name}"),
             (None, Some(_)) => format!("the {n}elected member{s} of the {name}"),
             (None, None) if seats == 1 && body.groups.len() == 1 => sized_body(&self.scenario.people(body.groups[0].idx()), 1),
             (None, None) if seats == 1 || is_plural(&name) || name.contains("member") => sized_body(&name, seats),

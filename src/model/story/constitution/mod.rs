@@ -3,6 +3,7 @@
 //! It covers every rule setting as the engine applies it, and no behaviour. Each rule's wording is in its own file; this module
 //! supplies names, order and what all stages share.
 
+mod accountability;
 mod changes;
 mod decision_stages;
 mod flowchart;
@@ -51,6 +52,7 @@ pub fn chapters(scenario: &Scenario) -> Vec<Chapter> {
     let reputation = scenario.organisation.reputation.map(|rule| ("points", rule.provisions(&reference, &time)));
     let mut chapters = vec![renderer.members_chapter(), renderer.bodies_chapter(), renderer.general_rules_chapter()];
     chapters.extend((0..scenario.kinds.len()).map(|kind| renderer.decision_kind_chapter(KindId::at(kind))));
+    chapters.extend([renderer.treasury_chapter(), renderer.sanctions_chapter()]);
     chapters.push(Chapter::from_clauses("Reputation", reputation));
     chapters.push(Chapter::from_clauses("Protest", renderer.protest_clause().map(|protest| ("protest", protest))));
     chapters.push(Chapter::from_clauses(

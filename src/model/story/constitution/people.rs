@@ -6,7 +6,7 @@ use crate::story::rule_summary::sized_body;
 use crate::story::words::list;
 use folkmoot_base::text::count;
 use folkmoot_base::text::{Prose, at_least, counted, exact_part, is_plural};
-use folkmoot_base::units::BodyId;
+use folkmoot_base::units::{BodyId, GroupId};
 
 /// Members of a group that the text names one by one; more are left to the register.
 const MAX_NAMED_MEMBERS: usize = 20;
@@ -75,7 +75,9 @@ impl TextRenderer<'_> {
     fn body_clause(&self, id: BodyId) -> Prose {
         let (scenario, name) = (self.scenario, self.body_name(id));
         let body = &scenario.bodies[id.idx()];
-        let groups: Vec<String> = body.groups.iter().map(|group| self.describe_group(group.idx())).collect();
+        let describe = |group: &GroupId| self.describe_group(group.idx());
+        let groups: Vec<String> = body.groups.iter().filter(|group| !body.ex_officio.contains(group)).map(describe).collect();
+        let ex_officio: Vec<String> = body.ex_officio.iter().map(describe).collect();
         let n = body.members(&scenario.groups);
         let is_own_group = matches!(body.groups[..], [only] if scenario.people(only.idx()) == name);
         let seats = match (is_own_group || n == 0, is_plural(&name)) {
@@ -89,6 +91,7 @@ impl TextRenderer<'_> {
         let budget = scenario.cells.iter().find(|cell| cell.body == id).and_then(|cell| cell.budget).map(|budget| {
             Prose::of(format!("its budget is topped up to {} every {}", self.fmt_money(budget.amount), budget.every))
                 .and("what it decides alone is paid from that budget if it fits, and otherwise from the uncommitted money")
+                .and("the budget is therefore no limit on spending")
         });
         let attendees = if body.elected.is_some() { "those in office" } else { "the members" };
         Prose::of(seats)
@@ -98,9 +101,11 @@ impl TextRenderer<'_> {
                     .as_ref()
                     .map(|election| election.provisions(&self.the_body(election.by), &|length| self.fmt_time(length))),
             )
+            .and_if(!ex_officio.is_empty(), format!("further seats are held ex officio by {}", list(&ex_officio)))
             .and_any(body.drawn.map(|n| format!("for each proposal, {} of them must be drawn by lot to decide", count(n))))
             .then(body.meets.as_ref().map(|meets| self.meetings_clause(meets, attendees)))
             .then(budget)
+            .then(self.body_controls_clause(id))
     }
 
     fn meetings_clause(&self, meets: &Meetings, who: &str) -> Prose {

@@ -70,6 +70,7 @@ pub fn questions(scenarios: &[Scenario], numbers: &[Vec<Parameter>], deciding: &
 
 fn is_assumption(path: &str) -> bool {
     path.ends_with(".meets.attendance")
+        || path.ends_with(".instalments.checked")
         || !(KNOWN_PATHS.iter().any(|known| matches_pattern(known, path)) || path == "adversary.insiders.seats")
 }
 

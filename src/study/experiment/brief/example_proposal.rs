@@ -154,6 +154,10 @@ fn dishonest_proposals(worker: &mut Worker, scenario: &Scenario, replicate: u64)
                         Ending::Block => stage.mechanism.stopped_by(&scenario.called(&body.name)),
                     };
                 }
+                Event::OverLimit(p, _) | Event::Voided(p) => {
+                    let why = if matches!(event, Event::Voided(_)) { "declared void" } else { "over a spending limit" };
+                    seen.get_mut(&p).into_iter().for_each(|proposal| why.clone_into(&mut proposal.stopped_by));
+                }
                 Event::Decided(p, outcome) => {
                     let Some(DishonestProposal { submitted_at, stages_visited, stopped_by, outcome: end, .. }) = seen.get_mut(&p)
                     else {

@@ -78,7 +78,7 @@ pub const QUESTIONS: &[Question] = &[
     member("How risky are the ideas?", "ideas are {}", ["half as risky", "twice as risky"],
         &["cells.*.work.risk*", "proposals.*.risk*", "adversary.risk*"]),
     for_board("How much money is there?", "there is {} money", MUCH,
-        &["people.*.pledge*", "cells.*.people.pledge*"]),
+        &["people.*.pledge*", "cells.*.people.pledge*", "treasury.income.amount"]),
     member("In how many instalments do people pay?", "people pay in {} instalments", MANY,
         &["people.*.tranches.count", "cells.*.people.tranches.count"]),
     member("How much time lies between instalments?", "instalments lie {} apart", ["half as far", "twice as far"],
@@ -91,6 +91,8 @@ pub const QUESTIONS: &[Question] = &[
         &["people.*.ideal*", "cells.*.people.ideal*", "people.*.ideal_spread", "cells.*.people.ideal_spread"]),
     modeller("How large is a request that everybody looks at?", "everybody looks at requests that are {}", ["half as large", "twice as large"],
         &["vigilance.materiality"]),
+    member("How much do people mind a request that leaves little money?", "people mind {} that a request leaves little money", MUCH,
+        &["vigilance.prudence"]),
     modeller("How many requests do people expect to be dishonest?", "people expect {} requests to be dishonest", MANY,
         &["vigilance.suspicion"]),
     member("How often does somebody who sees a theft tell others?", "somebody who sees a theft tells others {}", RATES,
@@ -145,6 +147,14 @@ pub const QUESTIONS: &[Question] = &[
         &["space.axes"]),
     member("How long does a theft stay hidden?", "a theft stays hidden {}", DURATIONS,
         &["adversary.discovery"]),
+    member("How often does an audit or a check find a theft?", "an audit or a check finds a theft {}", RATES,
+        &["audit.finds", "decisions.*.instalments.checked"]),
+    member("How often does an inquiry find an accomplice?", "an inquiry finds an accomplice {}", RATES,
+        &["sanctions.inquiry"]),
+    for_board("How much stolen money is recovered?", "{} stolen money is recovered", MUCH,
+        &["sanctions.recover.share"]),
+    member("How long does it take to recover stolen money?", "recovering stolen money takes {}", DURATIONS,
+        &["sanctions.recover.takes"]),
     member("When do the dishonest begin?", "the dishonest begin {}", ["in half the time", "in twice the time"],
         &["adversary.plan.*.*.from", "adversary.plan.*.*.at"]),
     member("How many votes can the attacker buy?", "the attacker can buy {} votes", MANY,
@@ -153,9 +163,17 @@ pub const QUESTIONS: &[Question] = &[
         &["adversary.plan.*.buy_weight.price"]),
 ];
 
-/// What somebody who knows the organisation can look up, and does not assume: its rules, and how many people there are. Attendance is the
-/// only thing in these tables that has to be guessed.
-pub const KNOWN_PATHS: [&str; 14] = [
+/// What somebody who knows the organisation can look up, and does not assume: its rules, and how many people there are. Only attendance
+/// and the checks of instalments in these tables have to be guessed.
+pub const KNOWN_PATHS: [&str; 22] = [
+    "treasury.reserve",
+    "treasury.income.every",
+    "sanctions.suspend",
+    "audit.every",
+    "audit.share",
+    "audit.cost",
+    "cells.*.limit*",
+    "cells.*.wallet*",
     "bodies*",
     "decisions*",
     "exit*",

@@ -51,8 +51,10 @@ pub(super) fn find_best(
             continue;
         }
         let now = runner.run([&request.scenarios[best], &as_assumed], 0..request.trials)?;
-        // A longer wait is the only acceptable cost.
-        let is_worse = |row: Row| !row.is_wait() && now.surely_more(row, [1, 0]).is_some_and(|more| more > now.matters(row));
+        // A longer wait is the only acceptable cost. The share of dishonest proposals paid is none: the money lost is.
+        let is_worse = |row: Row| {
+            !row.is_wait() && row != Row::Paid && now.surely_more(row, [1, 0]).is_some_and(|more| more > now.matters(row))
+        };
         if Row::ALL.into_iter().any(is_worse) {
             continue;
         }

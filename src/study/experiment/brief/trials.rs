@@ -13,7 +13,7 @@ use std::sync::atomic::AtomicBool;
 /// What is compared, in the order of the page. Less is better of each.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Row {
-    /// Money that was taken, major units.
+    /// Money that was lost, major units: stolen and not recovered, or paid for audits.
     Taken,
     /// Dishonest requests that were paid, share of those made.
     Paid,
@@ -77,6 +77,10 @@ pub struct Trials {
 /// The metric of the money that was paid in.
 const PAID_IN_METRIC: &str = "money_paid_in";
 
+/// The metrics of recovery and of what controls cost, which every trial measures besides the rows.
+const CONTROL_METRICS: [&str; 5] =
+    ["money_recovered", "control_cost", "dismissed_honest", "suspended_days_honest", "delivery_delay_median_days"];
+
 /// Runs the trials of a brief, which all measure the wait of the same kind of decision.
 pub(super) struct TrialRunner<'a> {
     wait: Option<(String, String)>,
@@ -92,8 +96,8 @@ impl<'a> TrialRunner<'a> {
     pub fn run<'s>(&self, scenarios: impl IntoIterator<Item = &'s Scenario>, replicates: Range<u64>) -> Result<Trials, Halt> {
         let scenarios = Vec::from_iter(scenarios);
         let decisive_ids: Vec<Vec<String>> = scenarios.iter().copied().map(decisive_metric_ids).collect();
-        let common =
-            Row::ALL.map(Row::metric_id).into_iter().chain([PAID_IN_METRIC]).chain(self.wait.as_ref().map(|(_, id)| id.as_str()));
+        let common = Row::ALL.map(Row::metric_id).into_iter().chain([PAID_IN_METRIC]).chain(CONTROL_METRICS);
+        let common = common.chain(self.wait.as_ref().map(|(_, id)| id.as_str()));
         let metrics: Vec<String> = common.map(str::to_owned).chain(BTreeSet::from_iter(decisive_ids.concat())).collect();
         let evaluator = Evaluator { metrics: &metrics, threads: self.n_threads, stop: self.stop };
         let mut samples = evaluator.run(scenarios.clone(), replicates, || ())?;
@@ -135,6 +139,17 @@ impl Trials {
     /// The values of a row under a rule set, of those trials that have one.
     pub fn values(&self, set: usize, row: Row) -> Vec<f64> {
         self.samples[set].values(row.metric_id())
+    }
+
+    /// Returns, by trial, `money_recovered` or one of the costs that [`control_metrics`](folkmoot_model::metrics::control_metrics)
+    /// names; empty for any other id.
+    pub fn control_values(&self, set: usize, id: &str) -> Vec<Option<f64>> {
+        if CONTROL_METRICS.contains(&id) { self.samples[set].column(id).collect() } else { Vec::new() }
+    }
+
+    /// Returns the second rule set less the first in one of the metrics of [`Trials::control_values`].
+    pub fn control_difference(&self, id: &str, [a, b]: [usize; 2]) -> Option<Paired> {
+        CONTROL_METRICS.contains(&id).then(|| self.samples[a].difference(&self.samples[b], id, Kind::Mean, super::LEVEL))?
     }
 
     /// The value of a row in a trial under a rule set.
@@ -194,7 +209,10 @@ fn decisive_metric_ids(scenario: &Scenario) -> Vec<String> {
 /// Converts a sample's first metrics, which are those of [`Row::ALL`] in order, to the values that [`Row`] describes.
 fn convert_to_rows(sample: &mut Sample, scenario: &Scenario, wait: Option<&(String, String)>) {
     let wait_index = wait.map_or(Row::Wait as usize, |(_, id)| sample.index(id));
+    let [recovered, audit_fees] = ["money_recovered", "control_cost"].map(|id| sample.index(id));
     for (status, values) in &mut sample.runs {
+        let adjustment = values[audit_fees].unwrap_or(0.0) - values[recovered].unwrap_or(0.0);
+        values[Row::Taken as usize] = values[Row::Taken as usize].map(|stolen| stolen + adjustment);
         for row in [Row::Wait, Row::Long].map(|row| row as usize) {
             values[row] = values[row].or((*status == Status::Ok).then_some(scenario.clock.days(scenario.horizon)));
         }

@@ -51,13 +51,14 @@ pub struct Changes {
 }
 
 impl Changes {
-    /// Takes in one run under both.
+    /// Takes in one run under both. Motions are left out: those with the same number can be against different members.
     pub fn take_in(&mut self, replicate: u64, scenarios: [&Scenario; 2], fates: [&[Fate]; 2]) {
-        let [one, other] = fates;
+        let [one, other] = [0, 1]
+            .map(|side| Vec::from_iter(fates[side].iter().filter(|fate| !scenarios[side].sources[fate.source.idx()].is_motion)));
         self.submitted[0] += one.len() as u64;
         self.submitted[1] += other.len() as u64;
         let key = |scenario: &Scenario, fate: &Fate| (scenario.sources[fate.source.idx()].key.0, fate.arrival);
-        let by_key: BTreeMap<_, &Fate> = other.iter().map(|fate| (key(scenarios[1], fate), fate)).collect();
+        let by_key: BTreeMap<_, &Fate> = other.into_iter().map(|fate| (key(scenarios[1], fate), fate)).collect();
         for fate in one {
             let Some(counterpart) = by_key.get(&key(scenarios[0], fate)) else { continue };
             self.matched += 1;

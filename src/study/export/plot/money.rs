@@ -10,7 +10,7 @@ use super::number::amount;
 use super::over_time::{TimeAxes, empty_reason, last_day};
 use super::panel::{self, add_heading};
 use super::scenario_page::Page;
-use super::style::{BLACK, BLUE, GREEN, LineStyle, ORANGE, RED, SKY, THICK, THIN, WHITE};
+use super::style::{BLACK, BLUE, GREEN, LineStyle, ORANGE, PURPLE, RED, SKY, THICK, THIN, WHITE};
 use super::{Story, ribbon, titles};
 use crate::folder::Date;
 
@@ -33,16 +33,18 @@ const STACKED_AREAS: [(&str, &str, LineStyle); 5] = [
     ("money_diverted", "stolen", LineStyle { ink: RED, dash: &[] }),
     ("money_withdrawn", "taken by leavers", LineStyle { ink: ORANGE, dash: &[] }),
 ];
+const AUDITS_AREA: (&str, &str, LineStyle) = ("control_cost", "paid for audits", LineStyle { ink: PURPLE, dash: &[] });
+const RECOVERED_METRIC: &str = "money_recovered";
 const PAID_IN_METRIC: &str = "money_paid_in";
 const PLEDGED_METRIC: &str = "money_pledged";
 const RUNWAY_METRIC: &str = "runway_days";
 
 /// An amount over time: an area, or the line of a sum.
-struct MoneySeries<'d> {
+struct MoneySeries {
     label: &'static str,
     line_style: LineStyle,
     /// Mean over runs at each date.
-    values_by_date: &'d [Date],
+    values_by_date: Vec<Date>,
 }
 
 /// The height of an edge between two areas at each date.
@@ -50,7 +52,7 @@ type Edge = [(f64, Option<f64>)];
 
 /// The picture of a story.
 pub fn page<'s>(story: &'s Story) -> Page<'s> {
-    let areas = STACKED_AREAS.map(|(id, label, line_style)| MoneySeries { label, line_style, values_by_date: story.series(id) });
+    let areas = stacked_series(story);
     let (totals, sign) = (total_series(story), story.scenario.currency.as_str());
     Page {
         finding: titles::money(story),
@@ -78,14 +80,37 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
     }
 }
 
+/// The areas, which add up to the money paid in: what was recovered is free again, so it is taken off what was stolen.
+fn stacked_series(story: &Story) -> Vec<MoneySeries> {
+    let series =
+        |(id, label, line_style): (&str, _, _)| MoneySeries { label, line_style, values_by_date: story.series(id).to_vec() };
+    let is_used = |id: &str| titles::last_mean(story, id) > Some(0.0);
+    let audits = is_used(AUDITS_AREA.0).then_some(AUDITS_AREA);
+    let area = |spec: (&str, _, _)| {
+        let mut area = series(spec);
+        if spec.0 == "money_diverted" && is_used(RECOVERED_METRIC) {
+            area.label = "stolen, not recovered";
+            for (date, recovered) in area.values_by_date.iter_mut().zip(story.series(RECOVERED_METRIC)) {
+                date.mean = date.mean.map(|stolen| stolen - recovered.mean.unwrap_or(0.0));
+            }
+        }
+        area
+    };
+    STACKED_AREAS.into_iter().chain(audits).map(area).collect()
+}
+
 /// One line where as much was paid in as is pledged, else two.
-fn total_series<'s>(story: &'s Story) -> Vec<MoneySeries<'s>> {
+fn total_series(story: &Story) -> Vec<MoneySeries> {
     let (paid_in, pledged) = (story.series(PAID_IN_METRIC), story.series(PLEDGED_METRIC));
     let differs = paid_in.iter().zip(pledged).any(|(paid_in, pledged)| match (paid_in.mean, pledged.mean) {
         (Some(paid_in), Some(pledged)) => (paid_in - pledged).abs() > 1e-6 * pledged.abs(),
         _ => true,
     });
-    let line = |label, values_by_date, dash| MoneySeries { label, line_style: LineStyle { ink: BLACK, dash }, values_by_date };
+    let line = |label, dates: &[Date], dash| MoneySeries {
+        label,
+        line_style: LineStyle { ink: BLACK, dash },
+        values_by_date: dates.to_vec(),
+    };
     match (pledged.is_empty(), differs) {
         (true, _) => vec![line("paid in", paid_in, &[])],
         (false, false) => vec![line("pledged and paid in", paid_in, &[])],
@@ -107,7 +132,7 @@ fn final_value(amount: &MoneySeries) -> Option<f64> {
 
 /// Draws areas from the lowest on and the lines above them, or says why there are none. The words stand right of the frame.
 fn draw_stacked_areas(canvas: &mut Canvas, frame: Frame, (areas, totals): (&[MoneySeries], &[MoneySeries]), texts: Vec<String>) {
-    let all = areas.iter().chain(totals).map(|amount| amount.values_by_date);
+    let all = areas.iter().chain(totals).map(|amount| amount.values_by_date.as_slice());
     let most = all.clone().flatten().filter_map(|date| date.mean).fold(0.0, f64::max);
     let Some(last) = last_day(all.clone()).filter(|_| most > 0.0) else {
         return panel::draw_placeholder(canvas, frame, empty_reason(all, "nobody pays in any money"));

@@ -48,8 +48,10 @@ pub fn money(story: &Story) -> Option<String> {
         Some(number) => format!("under {sign}{number}"),
         None => format!("{sign}{}", format_per_hundred(share)),
     };
-    let taken = taken.filter(|taken| *taken > 0.0).map(part);
-    let taken = taken.map_or_else(|| "none was stolen".to_owned(), |taken| format!("{taken} were stolen"));
+    let recovered = last_mean(story, "money_recovered").unwrap_or(0.0) / paid_in;
+    let for_good = if recovered > 0.0 { " for good" } else { "" };
+    let taken = taken.filter(|taken| *taken > 0.0).map(|taken| part((taken - recovered).max(0.0)));
+    let taken = taken.map_or_else(|| "none was stolen".to_owned(), |taken| format!("{taken} were stolen{for_good}"));
     Some(format!("Of every {sign}100 paid in, {} were spent on work and {taken}", part(spent?)))
 }
 

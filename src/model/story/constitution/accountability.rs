@@ -1,0 +1,137 @@
+//! Describes the controls on money (limits, wallets, reserve, instalments, audits) and the sanctions against members.
+
+use super::{Chapter, TextRenderer};
+use crate::scenario::{Dismissal, Limit, Sanctions, Timing, Trigger};
+use crate::story::words::{decisions, joined, list};
+use folkmoot_base::text::{Prose, counted, exact_part};
+use folkmoot_base::units::{BodyId, KindId, Money, SourceId, Ticks};
+
+impl TextRenderer<'_> {
+    pub(super) fn treasury_chapter(&self) -> Chapter {
+        let organisation = &self.scenario.organisation;
+        let income = organisation.treasury.income.map(|income| {
+            format!("an income of {} is received at the start and every {}", self.fmt_money(income.amount), income.every)
+        });
+        let reserve = organisation.treasury.reserve.map(|reserve| {
+            Prose::of(format!("proposals, budgets and wallets must leave a reserve of {} uncommitted", self.fmt_money(reserve)))
+                .and("the reserve can still pay for audits and for members who leave")
+        });
+        let audit = organisation.audit.map(|audit| {
+            let share = if audit.share.num < audit.share.den { exact_part(audit.share) + " of" } else { "all".to_owned() };
+            let fee = format!("it costs {}, and is held only if the uncommitted money covers that", self.fmt_money(audit.cost));
+            Prose::of(format!("every {} an audit examines {share} the payments begun since the last one", audit.every))
+                .and_if(audit.cost > Money(0), fee)
+        });
+        let clauses = [("income", income.map(Prose::of)), ("reserve", reserve), ("audit", audit)];
+        Chapter::from_clauses("Treasury", clauses.map(|(subject, sentences)| (subject, sentences.unwrap_or_default())))
+    }
+
+    /// The limit, the use of the reserve and the instalments of a kind of decision.
+    pub(super) fn payment_clause(&self, id: KindId) -> Prose {
+        let kind = &self.scenario.kinds[id.idx()];
+        let refilled = self.scenario.sources.iter().filter(|source| source.kind == id).filter_map(|source| source.refills);
+        let instalments = kind.instalments.filter(|terms| terms.count > 1).map(|terms| {
+            let above = terms.cost_above.map_or_else(String::new, |least| format!(" above {}", self.fmt_money(least)));
+            let parts = counted(terms.count, "equal instalment");
+            Prose::of(format!(
+                "an accepted proposal{above} is paid in {parts}, the first at once and then one every {}",
+                terms.every
+            ))
+            .and_if(terms.checked.num > 0, "it is checked before each later instalment")
+            .and("if a theft from it is discovered, the remaining instalments are cancelled")
+        });
+        Prose::default()
+            .and_any(refilled.map(|body| format!("a proposal may refill the wallet of {}", self.the_body(body))))
+            .and_any(kind.limit.map(|limit| format!("these decisions may pay {}", self.limit_text(limit))))
+            .and_if(kind.uses_reserve, "these decisions may spend the reserve")
+            .then(instalments)
+    }
+
+    /// The limits and the wallet of a body or cell, and how one of its members is removed.
+    pub(super) fn body_controls_clause(&self, id: BodyId) -> Prose {
+        let (body, name) = (&self.scenario.bodies[id.idx()], self.the_body(id));
+        let of_cell = self.scenario.cells.iter().find(|cell| cell.body == id).and_then(|cell| cell.limit);
+        let approval = body
+            .limit
+            .map(|limit| format!("unless another body approves a proposal later, {name} may approve {}", self.limit_text(limit)));
+        let wallet = body.wallet.map(|wallet| {
+            Prose::of(format!("the proposals of {name} are paid only from a wallet of {}", self.fmt_money(wallet.amount)))
+                .and_any(wallet.every.map(|every| format!("the wallet is topped up to that amount every {every}")))
+        });
+        let removal = body.removal.map(|source| {
+            Prose::of(format!("if one of its members is caught stealing, {}", self.motion_text(source, "remove")))
+                .and("that member has no say on the motion and, once removed, stays in the organisation but cannot return to this body")
+                .then(self.time_to_verdict(source))
+        });
+        Prose::default()
+            .and_any(of_cell.map(|limit| format!("whoever approves it, the work of {name} may cost {}", self.limit_text(limit))))
+            .and_any(approval)
+            .then(wallet)
+            .then(removal)
+    }
+
+    pub(super) fn sanctions_chapter(&self) -> Chapter {
+        let sanctions = self.scenario.organisation.sanctions.as_ref();
+        let recovery = sanctions.and_then(|sanctions| sanctions.recover).map(|recovery| {
+            let share = exact_part(recovery.share);
+            ("recovery", Prose::of(format!("{share} of what a theft took is recovered {} after its discovery", recovery.takes)))
+        });
+        Chapter::from_clauses("Sanctions", sanctions.map(|rules| ("cases", self.case_clause(rules))).into_iter().chain(recovery))
+    }
+
+    /// A case, from the finding to the verdict.
+    fn case_clause(&self, sanctions: &Sanctions) -> Prose {
+        let trigger = |trigger: &Trigger| match trigger {
+            Trigger::Discovery => "a theft from its proposal is discovered".to_owned(),
+            Trigger::Accusation => "its proposal is stopped and any member has named self-dealing".to_owned(),
+        };
+        let triggers: Vec<String> = sanctions.on.iter().map(trigger).collect();
+        let has_inquiry = sanctions.on.contains(&Trigger::Discovery) && sanctions.inquiry.num > 0;
+        let opening = Prose::of(format!("a case is opened against a proposer when {}", joined(&triggers, "or when")))
+            .and_if(has_inquiry, "after a discovery, an inquiry may also charge those who supported the theft");
+        let suspension = sanctions.suspend.map(|longest| {
+            let until = if sanctions.dismiss.is_some() { "until the verdict but for at most" } else { "for" };
+            Prose::of(format!("the accused is suspended at once, {until} {longest}"))
+                .and("a suspended member holds no seat and does no work, and that member's proposals are not paid")
+        });
+        let dismissal = "a dismissed member leaves, with open proposals void and unpaid instalments cancelled";
+        match sanctions.dismiss {
+            None => opening.then(suspension).and("nobody is dismissed"),
+            Some(Dismissal::AtOnce) => opening.and("the accused is dismissed on the same day, without a hearing").and(dismissal),
+            Some(Dismissal::Proposed(source)) => opening
+                .then(suspension)
+                .and(self.motion_text(source, "dismiss"))
+                .and("nobody with an open case has a say on it; if it fails or lapses, the accused is cleared")
+                .and(dismissal)
+                .then(self.time_to_verdict(source)),
+        }
+    }
+
+    fn motion_text(&self, source: SourceId, verb: &str) -> String {
+        let source = &self.scenario.sources[source.idx()];
+        let route = decisions(&self.scenario.called(&self.scenario.kinds[source.kind.idx()].name));
+        format!("a motion to {verb} that member is brought from {}, and takes the steps of {route}", self.the_body(source.body))
+    }
+
+    /// The longest time for which a motion can be open.
+    fn time_to_verdict(&self, source: SourceId) -> Prose {
+        let source = &self.scenario.sources[source.idx()];
+        let Timing { worst, unless, .. } =
+            self.scenario.timing(&self.scenario.kinds[source.kind.idx()], Money(0), &[source.body]);
+        let unless: Vec<String> = unless.into_iter().map(str::to_owned).collect();
+        let unless = if unless.is_empty() { String::new() } else { format!(", unless {}", joined(&unless, "or")) };
+        Prose::of(match worst {
+            Ok(Ticks(0)) => format!("the verdict comes on the day of the motion{unless}"),
+            Ok(worst) => format!("the verdict comes within {} of the motion{unless}", self.fmt_time(worst)),
+            Err(stage) => format!("the wait for the verdict has no limit, because step {} has no deadline", stage.idx() + 1),
+        })
+    }
+
+    /// `at most €5 000 for one proposal and €20 000 in each period of 90 days`.
+    fn limit_text(&self, limit: Limit) -> String {
+        let each = limit.request.map(|largest| format!("{} for one proposal", self.fmt_money(largest)));
+        let total =
+            limit.amount.zip(limit.every).map(|(most, every)| format!("{} in each period of {every}", self.fmt_money(most)));
+        format!("at most {}", list(&Vec::from_iter(each.into_iter().chain(total))))
+    }
+}

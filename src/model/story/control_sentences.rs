@@ -1,0 +1,82 @@
+//! Sentences on motions, cases, void proposals and spending limits.
+
+use super::case_log::accused;
+use super::event_sentences::Scene;
+use crate::event::{Cause, Event, Reason};
+use crate::scenario::SpendingControl;
+use crate::world::Subject;
+use folkmoot_base::units::{Money, ProposalId};
+
+impl Scene<'_> {
+    /// `to dismiss staff 3`; `None` for a proposal that is no motion.
+    pub(super) fn motion_aim(&self, p: ProposalId) -> Option<String> {
+        self.world.proposals().subject()[p.idx()].map(|subject| match subject {
+            Subject::Dismissal(party) => format!("to dismiss {}", self.names.party(party)),
+            Subject::Removal(party, body) => format!("to remove {} from {}", self.names.party(party), self.names.body(body)),
+        })
+    }
+
+    /// What no member knows for certain: whether the accused is guilty.
+    pub(super) fn guilt(&self, motion: ProposalId) -> &'static str {
+        if self.world.proposals().merit()[motion.idx()] > 0.0 { "the accused is guilty" } else { "the accused is innocent" }
+    }
+
+    /// Why a proposal is void.
+    pub(super) fn void_reason(&self, p: ProposalId) -> String {
+        if let Some(party) = accused(self.world, p).filter(|party| !self.world.parties().active()[party.idx()]) {
+            return format!("{} is no longer a member", self.names.party(party));
+        }
+        let is_motion = accused(self.world, p).is_some();
+        let rule = &self.names.scenario.kinds[self.world.kind_of(p).idx()].admission;
+        match (rule.bars_thieves && !is_motion, rule.holding) {
+            _ if !is_motion && self.is_proposer_dismissed(p) => "its proposer has been dismissed",
+            (true, None) => "its proposer was caught stealing and may no longer propose",
+            (false, Some(_)) => "too few tokens are left behind it",
+            _ => "its proposer has lost the right to propose",
+        }
+        .to_owned()
+    }
+
+    /// Why instalments are cancelled, unless the discovery before it says so, and what that frees.
+    pub(super) fn describe_cancellation(&self, p: ProposalId, freed: Money) -> String {
+        let is_discovered = self.world.events().contains(&Event::Discovered(p));
+        let cause = if !is_discovered && self.is_proposer_dismissed(p) { "with its proposer dismissed, " } else { "" };
+        format!("{cause}its remaining instalments are cancelled, which frees {}", self.names.fmt_money(freed))
+    }
+
+    /// Returns whether the proposer has been dismissed in this tick.
+    fn is_proposer_dismissed(&self, p: ProposalId) -> bool {
+        let proposer = self.world.proposals().proposer()[p.idx()];
+        self.world.events().iter().any(|event| matches!(event, Event::Left(party, Reason::Dismissed, _) if *party == proposer))
+    }
+
+    /// Which control keeps a proposal from being paid, and by which of its limits.
+    pub(super) fn describe_excess(&self, p: ProposalId, control: SpendingControl) -> String {
+        let (scenario, name) = (self.names.scenario, self.names.spending_control(control));
+        let limit = match control {
+            SpendingControl::Reserve => return "it would break into the reserve".to_owned(),
+            SpendingControl::Wallet(_) => return format!("{name} does not cover it"),
+            SpendingControl::Kind(kind) => scenario.kinds[kind.idx()].limit,
+            SpendingControl::Cell(cell) => scenario.cells[cell.idx()].limit,
+            SpendingControl::Body(body) => scenario.bodies[body.idx()].limit,
+        };
+        match limit.and_then(|limit| limit.request).filter(|largest| self.world.proposals().cost()[p.idx()] > *largest) {
+            Some(largest) => format!("it exceeds {name}, {} a proposal", self.names.fmt_money(largest)),
+            None => format!("it exceeds what is left in this period under {name}"),
+        }
+    }
+
+    /// Returns whether a control has kept a proposal from being paid in this tick.
+    pub(super) fn is_over_limit(&self, p: ProposalId) -> bool {
+        self.world.events().iter().any(|event| matches!(event, Event::OverLimit(proposal, _) if *proposal == p))
+    }
+}
+
+/// Why a case is opened against these members.
+pub(super) fn describe_charge(who: &str, cause: Cause) -> String {
+    match cause {
+        Cause::Discovery => format!("a case is opened against {who}, who proposed it"),
+        Cause::Inquiry => format!("the inquiry charges {who} with supporting the theft"),
+        Cause::Accusation => format!("a case is opened against {who}, who proposed it and is accused of self-dealing"),
+    }
+}

@@ -1,0 +1,75 @@
+//! Summarises the controls on money and on those who handle it, one short sentence for each.
+
+use super::words::{counted, length, list};
+use crate::scenario::{Dismissal, Limit, Sanctions, Scenario, Source, Trigger};
+use folkmoot_base::format;
+use folkmoot_base::text::{capital, part};
+use folkmoot_base::units::Money;
+use folkmoot_base::written::Length;
+
+/// Returns the sentences on limits, instalments, audits, removal and sanctions that bear on the proposals of a source.
+pub(super) fn controls(scenario: &Scenario, source: &Source) -> Vec<String> {
+    let (organisation, kind) = (&scenario.organisation, &scenario.kinds[source.kind.idx()]);
+    let (money, time) = (|amount| money(scenario, amount), |every| time(scenario, every));
+    let mut said = Vec::from_iter(kind.limit.map(|limit| format!("spending is limited to {}", limit_text(scenario, limit))));
+    for cell in &scenario.cells {
+        let who = scenario.people(cell.group.idx());
+        said.extend(cell.limit.map(|limit| format!("the {who} may spend {}", limit_text(scenario, limit))));
+    }
+    for body in &scenario.bodies {
+        let name = scenario.called(&body.name);
+        said.extend(body.limit.map(|limit| format!("the {name} may approve {}", limit_text(scenario, limit))));
+        said.extend(body.wallet.map(|wallet| {
+            let top_up = wallet.every.map_or_else(String::new, |every| format!(", topped up every {}", time(every)));
+            format!("the {name} can spend only a wallet of {}{top_up}", money(wallet.amount))
+        }));
+        said.extend(body.removal.map(|_| format!("a thief can be voted off the {name}")));
+    }
+    let reserve = organisation.treasury.reserve.filter(|_| !kind.uses_reserve);
+    said.extend(reserve.map(|reserve| format!("a reserve of {} must remain", money(reserve))));
+    said.extend(kind.instalments.filter(|terms| terms.count > 1).map(|terms| {
+        let above = terms.cost_above.map_or_else(String::new, |least| format!(" above {}", money(least)));
+        format!("payments{above} come in {}, {} apart", counted(terms.count, "instalment"), time(terms.every))
+    }));
+    said.extend(organisation.audit.map(|audit| {
+        let share = if audit.share.num < audit.share.den { part(audit.share) + " of the" } else { "all".to_owned() };
+        format!("every {} an audit examines {share} payments", time(audit.every))
+    }));
+    said.extend(organisation.sanctions.as_ref().and_then(|sanctions| sanctions_text(scenario, sanctions)));
+    let recovery = organisation.sanctions.as_ref().and_then(|sanctions| sanctions.recover);
+    said.extend(recovery.map(|recovery| format!("{} of a discovered theft is recovered", part(recovery.share))));
+    said.iter().map(|sentence| capital(sentence) + ".").collect()
+}
+
+fn money(scenario: &Scenario, amount: Money) -> String {
+    format::money(&scenario.currency, amount)
+}
+
+fn time(scenario: &Scenario, period: Length) -> String {
+    length(scenario.clock, period.ticks(scenario.clock))
+}
+
+/// `€5 000 a request and €20 000 every 90 days`.
+fn limit_text(scenario: &Scenario, limit: Limit) -> String {
+    let each = limit.request.map(|largest| format!("{} a request", money(scenario, largest)));
+    let total =
+        limit.amount.zip(limit.every).map(|(most, every)| format!("{} every {}", money(scenario, most), time(scenario, every)));
+    list(&Vec::from_iter(each.into_iter().chain(total)))
+}
+
+fn sanctions_text(scenario: &Scenario, sanctions: &Sanctions) -> Option<String> {
+    let who = match [Trigger::Discovery, Trigger::Accusation].map(|trigger| sanctions.on.contains(&trigger)) {
+        [true, true] => "caught stealing or accused of it",
+        [true, false] => "caught stealing",
+        [false, _] => "accused of stealing",
+    };
+    let suspension = sanctions.suspend.map(|longest| format!("is suspended for up to {}", time(scenario, longest)));
+    let what = match sanctions.dismiss {
+        Some(Dismissal::AtOnce) => "is dismissed at once".to_owned(),
+        Some(Dismissal::Proposed(_)) => {
+            suspension.map_or_else(String::new, |first| first + " and ") + "faces a motion to dismiss"
+        }
+        None => suspension?,
+    };
+    Some(format!("whoever is {who} {what}"))
+}
