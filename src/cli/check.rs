@@ -31,6 +31,9 @@ Drafting flaws are reported as warnings, each with a suggested fix. In JSON a wa
   unheld_weight       nobody holds what votes are weighted by
   futile_objections   objections can never block a proposal
   short_runway        the money runs out before the run ends
+  idle_control        a budget, limit, wallet, audit, sanction, recusal or casting vote has no effect
+  tight_control       a limit, a wallet, the reserve or instalments stop much of the honest work
+  unsafe_sanction     a sanction ends too soon, is judged by the accused's team, or can be abused
 Participation is measured in a few pilot runs without the adversary; no files are written. A stage that these
 runs seldom reach is tested with extra proposals. If it still cannot be tested, it is listed (`untried`).
 
@@ -95,7 +98,7 @@ fn render_summary(scenario: &Scenario, report: &CheckReport) -> String {
         count(report.parties as usize, "member", "members"),
         count(scenario.bodies.len(), "body", "bodies"),
         count(scenario.cells.len(), "cell", "cells"),
-        count(scenario.sources.len(), "proposal stream", "proposal streams"),
+        count(scenario.sources.iter().filter(|source| !source.is_motion).count(), "proposal stream", "proposal streams"),
         count(scenario.kinds.len(), "kind of decision", "kinds of decision"),
     ];
     let mut text = format!("{} is valid: {}\n", report.name, parts.join(", "));

@@ -33,7 +33,7 @@ pub struct CheckReport {
     /// Each cell's name and its work as a share of its capacity, if every proposal were approved.
     #[serde(serialize_with = "super::json::serialize_pairs")]
     pub loads: Vec<(String, f64)>,
-    /// Months until the money runs out, if every proposal were approved; `None` if it never does.
+    /// Months until the money above the reserve runs out, if every proposal were approved; `None` if it never does.
     pub runway_months: Option<f64>,
     /// The scenario with every default filled in, if requested.
     pub resolved: Option<String>,

@@ -182,7 +182,7 @@ const SOUND: &[&str] = &[
     "VETO, on_block.escalate = 'vote'; VOTE, only = 'escalated' & 0.optimistic.objections.weight=10%",
     "VOTE & 0.vote.majority.at_least=100%",
     "VETO & 0.optimistic.objections.seats=1",
-    "SIGN, recuse = 'proposer' & 0.council.approvals=9",
+    "SIGN, recuse = 'proposer' & proposals.grants.body=board & 0.council.approvals=8 & bodies.board.meets.attendance=100%",
     "executive = { body = 'board' }",
     "vote = { body = 'board' } & people.trustees.count=4 & bodies.board.meets.attendance=70%",
     "POLL, on_block = 'continue'; VOTE",

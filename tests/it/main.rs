@@ -1,5 +1,7 @@
 //! The integration tests, one binary.
 
+mod accountability;
+mod accountability_reports;
 mod alloc;
 mod anchors;
 mod attack;
@@ -14,6 +16,8 @@ mod cli_power;
 mod cluster;
 mod compare;
 mod compatibility;
+mod control_power;
+mod control_warnings;
 mod controls;
 mod counts;
 mod coverage;

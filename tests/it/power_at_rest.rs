@@ -197,6 +197,7 @@ fn measured(scenario: &Scenario, source: usize, stage: usize) -> Weights {
     let mut alone = scenario.clone();
     for (at, other) in alone.sources.iter_mut().enumerate() {
         (other.per_day, other.cost) = (if at == source { 1.0 } else { 0.0 }, Distribution::Fixed(1.0));
+        other.is_motion = false;
     }
     let route = &mut alone.kinds[scenario.sources[source].kind.idx()].route;
     route.iter_mut().enumerate().filter(|(at, _)| *at != stage).for_each(|(_, other)| other.decider = Decider::Nobody);

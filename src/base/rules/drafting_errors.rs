@@ -28,6 +28,12 @@ pub enum Flaw {
     FutileObjections,
     /// The money ends before the horizon.
     ShortRunway,
+    /// A control on spending or conduct can never have an effect.
+    IdleControl,
+    /// A limit, a wallet or the reserve stops much of the honest work.
+    TightControl,
+    /// A sanction can be outlasted, is judged by the accused's own group, or can be turned against honest members.
+    UnsafeSanction,
 }
 
 /// One drafting error.

@@ -111,6 +111,9 @@ const STAGE_COLUMNS: &str = "kind,stage,mechanism,body,group,seat,weight,weight_
 const ROUTE_COLUMNS: &str = "kind,cost_above,cost_at_most,team,proposer,players,method,fewest_carry,fewest_stop,group,party,\
     carries_alone,stops_alone";
 
+/// The columns that follow the indices.
+const LATER_ROUTE_COLUMNS: &str = "motion,accused,largest_payment";
+
 /// Builds `power.csv`, with one row per stage, body and seat. An empty cell is an unknown value.
 fn stage_table(stages: &[AtRest]) -> Vec<u8> {
     let mut rows = vec![header_row(STAGE_COLUMNS)];
@@ -133,11 +136,19 @@ fn stage_table(stages: &[AtRest]) -> Vec<u8> {
 /// Builds `whole_way.csv`, with one row per group and member of each game. An empty cell does not apply or is unknown.
 fn route_table(routes: &[RoutePower]) -> Vec<u8> {
     let indices = INDICES[..5].iter().flat_map(|name| ["", "_low", "_high"].map(|end| format!("{name}{end}")));
-    let mut rows = vec![header_row(ROUTE_COLUMNS).into_iter().chain(indices).collect::<Vec<String>>()];
+    let mut rows = vec![
+        header_row(ROUTE_COLUMNS).into_iter().chain(indices).chain(header_row(LATER_ROUTE_COLUMNS)).collect::<Vec<String>>(),
+    ];
     for route in routes {
         let [above, at_most] = [route.cost.above, route.cost.at_most].map(|limit| optional_cell(limit.map(Money::major)));
         let case =
             [route.kind.clone(), above, at_most, optional_cell(route.team.as_ref()), optional_cell(route.proposer.as_ref())];
+        let motion = route.motion.as_ref();
+        let later = [
+            optional_cell(motion.map(|motion| &motion.name)),
+            optional_cell(motion.and_then(|motion| motion.accused.as_ref())),
+            optional_cell(route.largest_payment.map(Money::major)),
+        ];
         let electing = route.election.iter().flat_map(|election| &election.power).map(|power| ("electors", power));
         for (players, power) in route.power.iter().map(|power| ("holders", power)).chain(electing) {
             let [carry, stop] = [&power.carry, &power.stop].map(|can| optional_cell(can.is_proven.then_some(can.smallest.len())));
@@ -145,7 +156,7 @@ fn route_table(routes: &[RoutePower]) -> Vec<u8> {
             for player in power.groups.iter().chain(&power.parties) {
                 let [carries, stops] = [player.carries_alone, player.stops_alone].map(|can| can.to_string());
                 let who = [player.group.clone(), optional_cell(player.party.as_ref()), carries, stops];
-                rows.push([&case[..], &game, &who, player.estimates().map(estimate_cells).as_flattened()].concat());
+                rows.push([&case[..], &game, &who, player.estimates().map(estimate_cells).as_flattened(), &later].concat());
             }
         }
     }

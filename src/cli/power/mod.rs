@@ -46,7 +46,8 @@ For a scenario, every member is assumed to vote for or against, with the weights
 replicate 0. The first part of the output covers all stages together, for each kind and size of
 decision: who can carry a proposal, who can stop it, how much power electing a body gives, and the
 indices of each member and group. A group's Banzhaf and Shapley indices are the sums over its
-members; for the other three indices the group votes as a bloc.
+members; for the other three indices the group votes as a bloc. Motions to dismiss or remove a
+member are listed too, and so are the limits, wallets and reserve that bound what can be paid.
 
 The second part covers each stage separately. In a stage that passes a proposal unless members
 object, the coalitions are sets of objectors. Banzhaf and Shapley are then the same for carrying and

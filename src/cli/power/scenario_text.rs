@@ -3,6 +3,7 @@
 use super::text::{index, label, render_sheet};
 use crate::cli::number_format::{aligned_table, header_row};
 use crate::cli::trace_text::{wrapped, wrapped_after};
+use crate::control::ABOVE_LIMIT;
 use crate::power::{Estimate, Method};
 use crate::report::power::PowerReport;
 use crate::report::power::routes::{ElectionPower, GamePower, Player, RoutePower};
@@ -11,6 +12,7 @@ use crate::story::words::{decisions, list};
 use crate::text::message_line;
 use crate::units::Money;
 use folkmoot_base::format::{exact_money, whole_percent};
+use std::cmp::Reverse;
 
 const COALITION_NOTE: &str = "A coalition can carry a proposal if the proposal passes even when all other members vote against it and \
     their objections are upheld. A coalition can stop a proposal if all other members together cannot carry it. A member with \
@@ -26,7 +28,8 @@ const MAX_MEMBER_ROWS: usize = 10;
 /// One sentence on the largest requests of the kind that decides on most money; `None` where they make no game.
 fn describe_finding(scenario: &Scenario, routes: &[RoutePower]) -> Option<String> {
     let kind = &scenario.kinds[scenario.sources[scenario.dearest_source()?.idx()].kind.idx()].name;
-    let route = routes.iter().find(|route| route.kind == *kind && route.cost.at_most.is_none())?;
+    let is_payable = |route: &&RoutePower| route.motion.is_none() && route.no_power_because != Some(ABOVE_LIMIT);
+    let route = routes.iter().filter(|route| route.kind == *kind).filter(is_payable).min_by_key(|it| Reverse(it.cost.above))?;
     let GamePower { groups, parties, carry, stop, method, .. } = route.power.as_ref()?;
     // That one group has all of it is no news.
     let major = groups.iter().map(|it| (it, it.indices.shapley_shubik)).find(|(_, share)| share.low > 0.5 && share.value < 0.995);
@@ -51,9 +54,11 @@ pub fn render_report(scenario: &Scenario, report: &PowerReport) -> String {
     for route in &report.whole_way {
         let heading = wrapped_after("", &message_line(&route_heading(scenario, route)), "  ");
         text += &format!("\n{heading}{}", wrapped(&route.in_words, ""));
+        text.extend((!route.bounds.is_empty()).then(|| wrapped(&message_line(&route.bounds.join(" ")), "")));
         text.extend(route.power.iter().map(|power| power_table(scenario, power, &route.notes)));
         text.extend(route.election.iter().map(|election| election_text(scenario, election)));
     }
+    text.extend(report.dismissal.iter().map(|words| format!("\ndismissal: no stage\n{}", wrapped(words, ""))));
     text += "\nSTAGE BY STAGE\nEach stage on its own, assuming that every member votes for or against.\n";
     for stage in &report.stages {
         let body = stage.body.as_ref().map_or_else(String::new, |body| format!(" by {}", scenario.called(body)));
@@ -75,7 +80,12 @@ fn route_qualifiers(scenario: &Scenario, route: &RoutePower) -> String {
 }
 
 fn route_heading(scenario: &Scenario, route: &RoutePower) -> String {
-    let what = scenario.called(&route.kind) + &route_qualifiers(scenario, route);
+    let kind = scenario.called(&route.kind);
+    let what = match route.motion.as_ref().map(|motion| &motion.removal_from) {
+        None => kind + &route_qualifiers(scenario, route),
+        Some(None) => format!("{kind}, motion to dismiss a member"),
+        Some(Some(body)) => format!("{kind}, motion to remove a member of {}", scenario.called(body)),
+    };
     match &route.stages.iter().map(|stage| scenario.called(stage)).collect::<Vec<_>>()[..] {
         [] => format!("{what}: no stage"),
         [only] => format!("{what}: stage {only}"),

@@ -54,7 +54,8 @@ fn equal_seat_ranges(sheet: &Sheet) -> Vec<std::ops::Range<usize>> {
             && sheet.groups.iter().all(|group| group.seats.start != seat)
     };
     let seats: Vec<usize> = (0..sheet.names.len()).collect();
-    let runs = seats.chunk_by(|&seat, &next| continues_group(next) && figures(seat) == figures(next));
+    let runs = seats
+        .chunk_by(|&seat, &next| continues_group(next) && figures(seat) == figures(next) && sheet.casting_vote != Some(seat));
     runs.map(|run| run[0]..run[0] + run.len()).collect()
 }
 
@@ -69,7 +70,11 @@ fn seat_row(sheet: &Sheet, seats: &std::ops::Range<usize>, label: Label) -> Vec<
     let counts = sheet.power.banzhaf.counts.as_ref();
     let swings = counts.map_or_else(|| "-".to_owned(), |counts| format_swings(&counts.swings[seat]));
     let indices = sheet.indices(seat).map(|index| index_cell(index.map(|index| index.value)));
-    [name, sheet.votes(sheet.weights[seat].into()), index_cell(sheet.share(seat)), swings].into_iter().chain(indices).collect()
+    let casting = if sheet.casting_vote == Some(seat) { " + casting vote" } else { "" };
+    [name, sheet.votes(sheet.weights[seat].into()) + casting, index_cell(sheet.share(seat)), swings]
+        .into_iter()
+        .chain(indices)
+        .collect()
 }
 
 /// An index, if it is known.

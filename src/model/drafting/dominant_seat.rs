@@ -3,7 +3,7 @@
 
 use super::scenario_with_value;
 use super::stage_context::{SeatHolder, StageContext};
-use crate::control::{Procedure, procedures};
+use crate::control::{Procedure, procedures, without_casting_vote};
 use crate::engine::Simulation;
 use crate::scenario::Scenario;
 use crate::world::World;
@@ -77,7 +77,8 @@ impl<'s> DecisiveSeat<'s> {
         let whole: u64 = seats.iter().map(|(.., weight)| weight.0).sum();
         // Where groups are counted apart, a seat in a small one is worth more.
         let has_groups = rule.counts_groups() || !rule.shares_of_groups().is_empty();
-        let is_equal = !has_groups && seats.iter().all(|(.., weight)| *weight == seats[0].2);
+        let votes = |seat: &SeatHolder| without_casting_vote(context.stage(), seat.2);
+        let is_equal = !has_groups && seats.iter().all(|seat| votes(seat) == votes(&seats[0]));
         let n_seats = body.drawn.map_or(seats.len(), |panel| seats.len().min(panel as usize));
         let shares = rule.shares();
         let is_said =

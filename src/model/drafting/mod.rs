@@ -1,9 +1,9 @@
 //! Finds drafting errors in a valid rule set, for [`Scenario::review`].
 //!
 //! ```text
-//!   the text                  limits, clocks and meetings, stages that no way leads to
+//!   the text                  limits, clocks and meetings, stages that no way leads to, controls without effect
 //!   the seats as runs begin   recusal, weights, a seat that decides alone
-//!   pilot runs                who reads and who votes in time, and when the money ends
+//!   pilot runs                who reads and who votes in time, what limits stop, and when the money ends
 //! ```
 //!
 //! Cheap checks run whenever a scenario is loaded. These do not, because sweeps load thousands.
@@ -13,9 +13,12 @@
 //! be a second model, and disagree with the first.
 
 mod dominant_seat;
+mod offices;
 mod overload;
 mod pilot;
 mod runway;
+mod sanctions;
+mod spending_controls;
 mod stage_context;
 mod stage_pilot;
 mod time_limits;
@@ -24,7 +27,7 @@ mod unreachable_outcomes;
 mod unused_stages;
 
 use crate::engine::Simulation;
-use crate::scenario::{Body, BodyKind, Document, Problem, Scenario};
+use crate::scenario::{Body, BodyKind, Document, Length, Problem, Scenario};
 use folkmoot_base::rules::Defect;
 use pilot::Pilot;
 use stage_context::StageContext;
@@ -44,6 +47,9 @@ pub(crate) fn add_drafting_warnings(scenario: &Scenario, document: &Document, wa
     defects.extend(scenario.kinds.iter().flat_map(|kind| kind.overlap_defects(&scenario.currency)));
     defects.extend(unused_stages::defects(scenario, &trial, &mut pilot));
     defects.extend(at_the_start(scenario));
+    defects.extend(offices::defects(scenario));
+    defects.extend(sanctions::defects(Simulation::new(scenario, 0).world()));
+    defects.extend(spending_controls::defects(scenario, &trial));
     let (observed, untried) = turnout::defects(&honest, &trial, &mut pilot, &defects);
     defects.extend(observed);
     defects.extend(runway::runway(scenario, &trial));
@@ -95,5 +101,15 @@ fn scenario_with_value(scenario: &Scenario, path: String, value: &str) -> Option
 
 /// The path of a key of a body's meetings.
 fn meeting_path(body: &Body, key: &str) -> String {
-    format!("{}.{}.meets.{key}", if body.kind == BodyKind::Cell { "cells" } else { "bodies" }, body.name)
+    body_path(body, &format!("meets.{key}"))
+}
+
+/// The path of a key of a body or a cell.
+fn body_path(body: &Body, key: &str) -> String {
+    format!("{}.{}.{key}", if body.kind == BodyKind::Cell { "cells" } else { "bodies" }, body.name)
+}
+
+/// A number of ticks as a file has it.
+fn length(scenario: &Scenario, ticks: u64) -> Length {
+    Length(ticks.saturating_mul(scenario.clock.tick_ms))
 }

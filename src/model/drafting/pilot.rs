@@ -4,10 +4,10 @@
 use super::stage_context::StageContext;
 use crate::engine::Simulation;
 use crate::event::{Event, Outcome};
-use crate::scenario::{Scenario, overflows};
+use crate::scenario::{Scenario, SpendingControl, overflows};
 use crate::world::{Closing, World};
 use folkmoot_base::rules::{Asks, Ending, Facts, QuorumCheck, Verdict};
-use folkmoot_base::units::{BodyId, KindId, PartyId, ProposalId, StageId, Tick};
+use folkmoot_base::units::{BodyId, KindId, PartyId, ProposalId, SourceId, StageId, Tick};
 use std::collections::BTreeMap;
 
 /// Work of all trials of one review, in pairs of a party and an open proposal for a tick; each trial may use a third of what is left.
@@ -41,6 +41,10 @@ pub struct Observations {
     pub dry: Vec<Option<Tick>>,
     /// Length of all runs together.
     pub n_ticks: u64,
+    /// Proposals that were decided, by source.
+    pub n_decided: BTreeMap<SourceId, u32>,
+    /// Proposals that were not paid because of a control on spending.
+    pub stopped: Vec<(SpendingControl, u32)>,
 }
 
 /// What they have shown of one stage.
@@ -79,7 +83,8 @@ impl Pilot {
         self.run_until(scenario, |seen, n_runs| {
             let may_dry = is_short || seen.dry.iter().any(Option::is_some);
             let mut usual = seen.stages.values().filter(|sample| u64::from(sample.n_opened) >= n_runs);
-            (!may_dry || n_runs >= MIN_RUNS_IF_SUSPECT) && usual.all(|sample| sample.is_conclusive(n_runs))
+            let is_few = !seen.stopped.is_empty() && seen.n_decided.values().any(|n| *n < FEWEST);
+            (!may_dry && !is_few || n_runs >= MIN_RUNS_IF_SUSPECT) && usual.all(|sample| sample.is_conclusive(n_runs))
         })
     }
 
@@ -103,12 +108,17 @@ impl Pilot {
             while sim.step() {
                 let world = sim.world();
                 seen.record_tick(world, &mut open);
+                let is_limited = |proposal| {
+                    let mut events = sim.events().iter();
+                    events.any(|it| matches!(*it, Event::OverLimit(id, by) if id == proposal && by != SpendingControl::Reserve))
+                };
                 let is_dry = sim.events().iter().any(|event| match *event {
                     // A round lets lapse what it has no money for.
                     Event::Decided(proposal, Outcome::Lapsed) => {
                         is_short && world.proposals().cost()[proposal.idx()] > world.treasury().free()
                     }
-                    other => matches!(other, Event::Decided(_, Outcome::Unfunded)),
+                    Event::Decided(proposal, Outcome::Unfunded) => !is_limited(proposal),
+                    _ => false,
                 });
                 dry = dry.or(is_dry.then(|| world.now()));
                 // Whoever finishes an item looks through all that lies on the desk.
@@ -146,7 +156,14 @@ impl Observations {
             match *event {
                 Event::Read(party, proposal) => open.entry(proposal).or_default().readers.push(party),
                 Event::Drawn(party, proposal) => open.entry(proposal).or_default().panel_members.push(party),
-                Event::Decided(proposal, _) => drop(open.remove(&proposal)),
+                Event::Decided(proposal, _) => {
+                    open.remove(&proposal);
+                    *self.n_decided.entry(world.proposals().source()[proposal.idx()]).or_default() += 1;
+                }
+                Event::OverLimit(_, control) => match self.stopped.iter_mut().find(|(known, _)| *known == control) {
+                    Some((_, n_stopped)) => *n_stopped += 1,
+                    None => self.stopped.push((control, 1)),
+                },
                 Event::StageOpened(proposal, id) => {
                     let (venue, seats, known) = (venue(proposal, id), world.seats(), open.entry(proposal).or_default());
                     known.opened_at = world.now();
@@ -210,6 +227,7 @@ impl ProposalReaders {
                 let mut seats = venue.holders(world);
                 seats.retain(|(_, party, _)| self.panel_members.is_empty() || self.panel_members.binary_search(party).is_ok());
                 seats.retain(|(_, party, _)| !stage.recuses_proposer || *party != proposer);
+                seats.retain(|(group, ..)| !venue.is_recused(*group, venue.source));
                 // Nobody is expected to object to what is its own, unless there is nobody else to ask.
                 let asks_proposer = rule.asks() == Asks::Consent || all.seats == 1;
                 let has_read = |party| self.readers.binary_search(&party).is_ok() || asks_proposer && party == proposer;

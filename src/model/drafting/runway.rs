@@ -1,37 +1,42 @@
 //! Warns when the money runs out before the horizon.
 
-use super::RARE_EVENT_SHARE;
 use super::pilot::Observations;
+use super::{RARE_EVENT_SHARE, body_path};
 use crate::scenario::outlook::DAYS_PER_MONTH;
 use crate::scenario::{Group, Scenario};
 use folkmoot_base::format;
 use folkmoot_base::rules::{Defect, Flaw};
 use folkmoot_base::units::{Tick, Ticks};
 
-/// Less is pledged than is asked for, or it is not there when it is needed.
+/// Less is paid in than is asked for, or it is not there when it is needed.
 pub fn runway(scenario: &Scenario, trial: &Observations) -> Option<Defect> {
     let outlook = scenario.outlook();
-    let (months, horizon) = (outlook.runway_months?, outlook.horizon_months);
+    let (months, horizon) = (outlook.runway_months.filter(|months| *months > 0.0)?, outlook.horizon_months);
     let paid = |group: &Group| scenario.expected_contribution(group);
     let funder = scenario.groups.iter().rev().max_by(|one, other| paid(one).total_cmp(&paid(other)))?;
     let table = match scenario.cells.iter().any(|cell| cell.name == funder.name) {
         true => format!("cells.{}.people", funder.name),
         false => format!("people.{}", funder.name),
     };
+    let lives_on_income = scenario.total_income().major() > paid(funder);
+    let pledge = if lives_on_income { "treasury.income.amount".to_owned() } else { format!("{table}.pledge") };
+    let reserve = scenario.binding_reserve().filter(|reserve| reserve.0 > 0);
     let mut dry: Vec<Tick> = trial.dry.iter().flatten().copied().collect();
     dry.sort_unstable();
     let (n_dry, n_runs) = (dry.len() as f64, trial.dry.len() as f64);
     // Rules that refuse some of it may make the money last; one that lets nothing pass only hides that it does not.
     let is_stuck = trial.stages.values().any(|sample| f64::from(sample.n_passed) <= RARE_EVENT_SHARE * f64::from(sample.n_ended));
-    let spare = scenario.groups.iter().map(paid).sum::<f64>() * (1.0 - horizon / months);
-    if months > 0.0 && months < horizon && (n_dry >= RARE_EVENT_SHARE * n_runs || is_stuck) {
+    let spare = scenario.spendable_funds() * (1.0 - horizon / months);
+    if months < horizon && (n_dry >= RARE_EVENT_SHARE * n_runs || is_stuck) {
         let missing = (-spare).ceil() as u64;
         let missing = missing.saturating_add(1).checked_next_multiple_of(10_u64.pow(missing.max(10).ilog10() - 1))?;
         let missing = format::with_currency(&scenario.currency, &format::count(missing));
         let message =
             format!("if every proposal were approved, the money would last {months:.1} months (a run lasts {horizon:.1} months)");
-        let hint = format!("increase the money paid in during the run by {missing}, or expect accepted work to go unfunded");
-        return Some(Defect::new(Flaw::ShortRunway, format!("{table}.pledge"), message, hint));
+        let lower = if reserve.is_some() { " lower the `reserve`," } else { "" };
+        let hint =
+            format!("increase the money paid in during the run by {missing},{lower} or expect accepted work to go unfunded");
+        return Some(Defect::new(Flaw::ShortRunway, pledge, message, hint));
     }
     let first = dry.get(dry.len() / 2).filter(|_| n_dry >= (1.0 - RARE_EVENT_SHARE) * n_runs)?;
     let months = scenario.clock.days(Ticks(first.0)) / DAYS_PER_MONTH;
@@ -46,6 +51,16 @@ pub fn runway(scenario: &Scenario, trial: &Observations) -> Option<Defect> {
                 another body has a say in"
         );
         return Some(Defect::new(Flaw::ShortRunway, format!("cells.{cell}.budget.amount"), message, hint));
+    }
+    let wallets = scenario.bodies.iter().filter_map(|body| Some((body.wallet?.amount, body)));
+    let in_wallets: f64 = wallets.clone().map(|(amount, _)| amount.major()).sum();
+    if let Some((_, body)) = wallets.max_by_key(|(amount, _)| *amount).filter(|_| in_wallets > spare) {
+        let hint = "lower it: money in a wallet cannot fund the work of others";
+        return Some(Defect::new(Flaw::ShortRunway, body_path(body, "wallet.amount"), message, hint));
+    }
+    if lives_on_income {
+        let hint = "raise the income, or give a group a `pledge` that covers the time until it arrives";
+        return Some(Defect::new(Flaw::ShortRunway, pledge, message, hint));
     }
     let (key, hint) = match funder.tranches {
         Some(_) => ("tranches", "have the money paid in sooner: with `count = 1` all of it is available at the start"),

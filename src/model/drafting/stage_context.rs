@@ -56,6 +56,16 @@ impl<'s> StageContext<'s> {
         self.body_id().filter(|_| self.stage().mechanism.asks() != Asks::Nothing).map(|id| &self.scenario.bodies[id.idx()])
     }
 
+    /// Whether only motions take its route.
+    pub fn is_for_motions(&self) -> bool {
+        self.scenario.sources.iter().all(|source| source.kind != self.kind() || source.is_motion)
+    }
+
+    /// Whether a group of its body stands aside, as beneficiaries, from the proposals of a source.
+    pub fn is_recused(&self, group: usize, source: SourceId) -> bool {
+        self.body().is_some_and(|body| self.scenario.is_group_recused(self.stage(), body.groups[group], source))
+    }
+
     /// Whether members are asked for objections, and not for ballots.
     pub fn takes_objections(&self) -> bool {
         matches!(self.stage().mechanism.asks(), Asks::Objection | Asks::Consent)
@@ -95,7 +105,7 @@ impl<'s> StageContext<'s> {
 
     /// A length as a file has it.
     pub fn length(&self, ticks: Ticks) -> Length {
-        Length(u64::from(ticks.0).saturating_mul(self.scenario.clock.tick_ms))
+        super::length(self.scenario, ticks.0.into())
     }
 
     /// Who sits now, or may be drawn.

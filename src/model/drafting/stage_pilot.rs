@@ -15,6 +15,9 @@ use folkmoot_base::units::{Money, Ticks};
 /// Ideas in a run.
 const IDEAS_PER_RUN: f64 = 12.0;
 
+/// Merit of what stands in for a motion: most readers support it.
+const MOTION_MERIT: f64 = 2.0;
+
 /// The scenario in which all that is of the stage's kind is sent to it; `None` where no way leads there.
 pub fn rehearsal(venue: &StageContext, trial: &Observations) -> Option<Scenario> {
     let mut scenario = venue.scenario.clone();
@@ -29,6 +32,7 @@ pub fn rehearsal(venue: &StageContext, trial: &Observations) -> Option<Scenario>
     };
     let (cost, way) = bands(&kind.route)
         .into_iter()
+        .filter(|band| !venue.is_for_motions() || band.contains(Money(0)))
         .filter_map(nearest)
         .min_by(|one, other| (one.0 - usual).abs().total_cmp(&(other.0 - usual).abs()))?;
     for (id, next) in way.into_iter().chain([(venue.id, Next::Reject)]) {
@@ -45,5 +49,8 @@ pub fn rehearsal(venue: &StageContext, trial: &Observations) -> Option<Scenario>
     let source = &mut scenario.sources[venue.source.idx()];
     (source.per_day, source.cost, source.anticipates) =
         (IDEAS_PER_RUN / scenario.clock.days(scenario.horizon), Distribution::Fixed(cost), false);
+    if source.is_motion {
+        source.merit = Distribution::Fixed(MOTION_MERIT);
+    }
     Some(scenario)
 }

@@ -3,13 +3,15 @@
 use super::pilot::{FEWEST, Observations, Pilot, StageSample};
 use super::stage_context::StageContext;
 use super::stage_pilot::rehearsal;
+use super::unused_stages::ways;
 use super::{RARE_EVENT_SHARE, scenario_with_value, without_adversary};
+use crate::engine::Simulation;
 use crate::scenario::{Body, Length, Scenario, has_deadline};
 use folkmoot_base::format::percent;
 use folkmoot_base::rules::quorum::QuorumBase;
 use folkmoot_base::rules::{Asks, Defect, Flaw, Next, QuorumCheck, Stage};
 use folkmoot_base::stats::wilson;
-use folkmoot_base::units::{Ratio, Ticks};
+use folkmoot_base::units::{Money, Ratio, Ticks};
 
 /// A window is too short where more than this share of proposals is read by too few; sooner where silence lets them pass.
 const MAX_UNREAD_SHARE: f64 = 2.0 / 3.0;
@@ -31,6 +33,12 @@ pub fn defects(scenario: &Scenario, trial: &Observations, pilot: &mut Pilot, kno
         let (stage, place, seen) = (venue.stage(), venue.path(""), trial.stages.get(&venue.key()));
         let causes = [Flaw::UnmetQuorum, Flaw::ShortWindow, Flaw::FutileObjections, Flaw::UnheldWeight];
         if known.iter().chain(&found).any(|defect| defect.path.starts_with(&place) && causes.contains(&defect.flaw)) {
+            continue;
+        }
+        // What a motion skips, and a body to which nobody can be elected, have warnings of their own.
+        let is_skipped =
+            venue.is_for_motions() && ways(&scenario.kinds[venue.kind().idx()].route, Money(0))[venue.id.idx()].is_none();
+        if is_skipped || body.elected.is_some() && venue.holders(Simulation::new(scenario, 0).world()).is_empty() {
             continue;
         }
         if let Some(defect) = seen.and_then(|sample| {

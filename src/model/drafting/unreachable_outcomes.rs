@@ -1,12 +1,13 @@
 //! Finds outcomes that the effective seats can never reach, given elections, draws, recusal and holdings.
 
 use super::stage_context::{SeatHolder, StageContext};
+use crate::control::without_casting_vote;
 use crate::scenario::{Body, Source};
 use crate::world::World;
 use folkmoot_base::format::exact_money;
 use folkmoot_base::rules::weight::Measure;
 use folkmoot_base::rules::{Defect, Electors, Federation, Flaw, Mechanism, Next, Verdict};
-use folkmoot_base::units::{PartyId, Weight, gcd};
+use folkmoot_base::units::{PartyId, SourceId, Weight, gcd};
 use std::cmp::Reverse;
 
 /// Among more votes than these, held unequally, one more or less is no drafting error.
@@ -16,6 +17,10 @@ const MAX_VOTES_FOR_ROUNDING: u64 = 200;
 pub fn defects(world: &World, venue: &StageContext) -> Vec<Defect> {
     let (scenario, stage, Some(body)) = (venue.scenario, venue.stage(), venue.body()) else { return Vec::new() };
     let mut seats = venue.holders(world);
+    // The election is to blame for an empty body.
+    if seats.is_empty() && body.elected.is_some() {
+        return Vec::new();
+    }
     let mut found = Vec::from_iter(weightless_group_defect(venue, body, &seats));
     // The best case: the heaviest are drawn, and the lightest proposes.
     seats.sort_by_key(|(.., weight)| Reverse(*weight));
@@ -25,7 +30,11 @@ pub fn defects(world: &World, venue: &StageContext) -> Vec<Defect> {
         found.extend(futile_objection_defect(world, venue, body, &seats));
     }
     let mut proposes = vec![false; scenario.groups.len()];
-    let comes_here = |source: &&Source| source.kind == venue.kind() && stage.decider.body(source.body) == venue.body_id();
+    let comes_here = |source: &&Source| {
+        source.kind == venue.kind()
+            && stage.decider.body(source.body) == venue.body_id()
+            && (!source.is_motion || venue.is_for_motions())
+    };
     for source in scenario.sources.iter().filter(comes_here) {
         scenario.bodies[source.body.idx()].groups.iter().for_each(|group| proposes[group.idx()] = true);
     }
@@ -36,17 +45,49 @@ pub fn defects(world: &World, venue: &StageContext) -> Vec<Defect> {
         let message = format!("no proposer can afford the bond of {bond}, so every proposal lapses");
         found.push(Defect::new(Flaw::UnheldWeight, venue.rule_path("bond"), message, "give the proposers a larger `purse`"));
     }
+    if stage.recuses_beneficiaries {
+        let sources = scenario.sources.iter().enumerate().filter(|(_, source)| comes_here(source));
+        let defects = sources.map(|(at, _)| beneficiary_defects(venue, body, &seats, SourceId::at(at)));
+        if let Some(defects) = defects.into_iter().find(|defects| !defects.is_empty()) {
+            return [found, defects].concat();
+        }
+    }
     let proposer = seats.iter().rposition(|(group, ..)| proposes[body.groups[*group].idx()]);
-    if let Some(proposer) = proposer.filter(|_| stage.recuses_proposer && n_seats == seats.len()) {
+    if let Some(proposer) = proposer.filter(|_| stage.recuses_proposer && !venue.is_for_motions() && n_seats == seats.len()) {
         seats.remove(proposer);
         found.extend(recusal_defects(venue, body, &seats));
     }
     found
 }
 
+/// What is wrong with the seats that are left when the beneficiaries of a source's proposals stand aside.
+fn beneficiary_defects(venue: &StageContext, body: &Body, seats: &[SeatHolder], source: SourceId) -> Vec<Defect> {
+    let left = Vec::from_iter(seats.iter().copied().filter(|(group, ..)| !venue.is_recused(*group, source)));
+    let (name, stream) = (&body.name, &venue.scenario.sources[source.idx()].name);
+    if left.len() == seats.len() || !left.is_empty() && venue.scenario.panel(venue.stage(), 0).is_some() {
+        return Vec::new();
+    }
+    if !left.is_empty() {
+        let recused = |defect: Defect| {
+            let message = format!("without the beneficiaries of `{stream}`, {}", defect.message);
+            let hint = if defect.hint.is_empty() { format!("require at most {}", left.len()) } else { defect.hint };
+            Defect::new(defect.flaw, defect.path, message, format!("{hint}, or write `recuse = \"proposer\"`"))
+        };
+        return mechanism_defects(venue, body, &left).into_iter().map(recused).collect();
+    }
+    let (flaw, so) = match venue.is_veto() {
+        true => (Flaw::FutileObjections, "nobody is left to object, and every such proposal passes"),
+        false if matches!(venue.stage().on_lapse, Next::Escalate(_)) => return Vec::new(),
+        false => (Flaw::UnmetQuorum, "nobody is left to decide"),
+    };
+    let message = format!("every member of `{name}` benefits from the proposals of `{stream}` and is recused: {so}");
+    vec![Defect::new(flaw, venue.path("recuse"), message, "write `recuse = \"proposer\"`, or let another body decide")]
+}
+
 /// What the rule itself finds wrong with these seats.
 fn mechanism_defects(venue: &StageContext, body: &Body, seats: &[SeatHolder]) -> Vec<Defect> {
     let (rule, n_seats) = (&venue.stage().mechanism, seats.len() as u32);
+    let seats = Vec::from_iter(seats.iter().map(|&(group, party, it)| (group, party, without_casting_vote(venue.stage(), it))));
     // Reputation is earned as a run goes on.
     let is_fixed = !rule.weighting().basis.reads(Measure::Reputation);
     let votes = Some(seats.iter().map(|(.., weight)| *weight).sum::<Weight>()).filter(|votes| votes.0 > 0 && is_fixed);

@@ -31,7 +31,8 @@ pub fn defects(scenario: &Scenario, trial: &Observations, pilot: &mut Pilot) -> 
         let sources: Vec<&Source> = scenario.sources.iter().filter(|source| source.kind == id && source.per_day > 0.0).collect();
         let is_attacked =
             scenario.organisation.adversary.iter().any(|adversary| scenario.sources[adversary.source.idx()].kind == id);
-        if sources.is_empty() && !is_attacked {
+        let has_motions = scenario.sources.iter().any(|source| source.kind == id && source.is_motion);
+        if sources.is_empty() && !is_attacked && !has_motions {
             let message = format!("nothing of kind `{}` is ever proposed", kind.name);
             let hint = "give its stream `arrivals = \"1 per month\"`, or more";
             found.push(Defect::new(Flaw::UnreachableStage, format!("decisions.{}", kind.name), message, hint));
@@ -42,6 +43,8 @@ pub fn defects(scenario: &Scenario, trial: &Observations, pilot: &mut Pilot) -> 
             let costs: Vec<CostBand> = ways.iter().filter(|(_, ways)| ways[at].is_some()).map(|(band, _)| *band).collect();
             let defect = if costs.is_empty() {
                 Some(unreachable_stage_defect(kind, at))
+            } else if has_motions && costs.iter().any(|band| band.contains(Money(0))) {
+                None
             } else {
                 cost_range_defect(&kind.route[at], &costs, &sources, &scenario.currency)
             };

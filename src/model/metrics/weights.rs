@@ -88,7 +88,8 @@ impl Weights {
         let Some(body) = row.body else { return };
         let holders = world.seats().holders(number, world.parties().active());
         let seats: Vec<Seat> = holders.map(|(group, _, weight)| Seat { group, weight }).collect();
-        self.concentration = Concentration::of(seats.iter().map(|seat| seat.weight.0).collect::<Vec<u64>>());
+        let votes = |weight| crate::control::without_casting_vote(&route[stage.idx()], weight);
+        self.concentration = Concentration::of(seats.iter().map(|seat| votes(seat.weight).0).collect::<Vec<u64>>());
         if seats != self.seats {
             let stage = &route[stage.idx()];
             let game = power::at_rest(&stage.mechanism, &seats, scenario.panel(stage, 0)).ok();
@@ -98,7 +99,7 @@ impl Weights {
             });
             self.seats = seats;
         }
-        let whole = row.electorate.weight.votes();
+        let whole = votes(row.electorate.weight).votes();
         let index = |which: usize, run: Option<usize>| {
             let by_seat = self.seats.iter().zip(&self.cached_power.indices.as_ref()?[which]);
             Some(by_seat.filter(|(seat, _)| Some(seat.group) == run).fold(0.0, |sum, (_, index)| sum + index).min(1.0))
@@ -111,7 +112,7 @@ impl Weights {
         };
         self.by_group.fill(held(0.0, None));
         for (at, (run, facts)) in world.seats().runs(body).iter().zip(&row.groups).enumerate() {
-            self.by_group[run.group] = held(facts.electorate.weight.votes(), Some(at));
+            self.by_group[run.group] = held(votes(facts.electorate.weight).votes(), Some(at));
         }
     }
 

@@ -1,21 +1,19 @@
 //! Who can carry a decision and who can stop it, in sentences.
 
 use super::Names;
-use super::words::{joined, list};
-use crate::control::{Coalitions, Control, Procedure};
-use crate::scenario::Scenario;
+use super::words::{exact_money, joined, list};
+use crate::control::{ABOVE_LIMIT, Coalitions, Control, Motion, NOT_COMPUTED, Procedure};
+use crate::scenario::{Dismissal, Pays, Scenario, SpendingControl, Trigger};
 use folkmoot_base::power::Compound;
 use folkmoot_base::rules::weight::Basis;
 use folkmoot_base::text::{self, capital, is_plural};
-use folkmoot_base::units::PartyId;
+use folkmoot_base::units::{BodyId, PartyId};
 
 /// Most parties of one group that are called by name.
 const MAX_NAMED_MEMBERS: usize = 3;
 
 /// Who can carry it and who can stop it, or why that cannot be said: whole sentences on one line.
 pub fn sentences(scenario: &Scenario, procedure: &Procedure) -> String {
-    let asks =
-        procedure.proposer.map(|party| format!("Suppose that {} asks, and so must stand aside. ", member_name(scenario, party)));
     let route = &scenario.kinds[procedure.kind.idx()].route;
     let mut rules = procedure.stages.iter().map(|stage| &route[stage.idx()].mechanism).filter(|rule| rule.counts_weight());
     let is_for_sale = procedure.control.is_ok()
@@ -36,7 +34,77 @@ pub fn sentences(scenario: &Scenario, procedure: &Procedure) -> String {
         ),
         false => String::new(),
     };
-    asks.unwrap_or_default() + &told(scenario, &procedure.control) + &silence + luck + market
+    who_stands_aside(scenario, procedure) + &told(scenario, &procedure.control) + &silence + luck + market
+}
+
+/// Who has no say on the way: sentences that each end in a space.
+fn who_stands_aside(scenario: &Scenario, procedure: &Procedure) -> String {
+    if procedure.control.as_ref().is_err_and(|why| *why == ABOVE_LIMIT) {
+        return String::new();
+    }
+    let absent = match procedure.motion {
+        None => procedure
+            .proposer
+            .map(|party| format!("Suppose that {} asks, and so must stand aside. ", member_name(scenario, party))),
+        Some(Motion { accused: None, .. }) => Some("Suppose that the accused has no seat in these stages. ".to_owned()),
+        Some(Motion { accused: Some(party), .. }) => {
+            Some(format!("Suppose that {} is accused, and so has no say. ", member_name(scenario, party)))
+        }
+    };
+    let groups = Vec::from_iter(procedure.recused.iter().map(|group| format!("the {}", scenario.people(group.idx()))));
+    let recused = (!groups.is_empty()).then(|| format!("Those who benefit must stand aside: {}. ", list(&groups)));
+    absent.into_iter().chain(recused).collect()
+}
+
+/// The limits, the wallet and the reserve that bound what a coalition can take, a sentence for each.
+pub fn spending_bounds(scenario: &Scenario, procedure: &Procedure) -> Vec<String> {
+    let (source, money) = (&scenario.sources[procedure.source.idx()], |amount| exact_money(&scenario.currency, amount));
+    let body = |id: BodyId| scenario.called(&scenario.bodies[id.idx()].name);
+    let called = |control| match control {
+        SpendingControl::Kind(_) => "the limit for this kind of decision".to_owned(),
+        SpendingControl::Cell(cell) => format!("the limit of {}", body(scenario.cells[cell.idx()].body)),
+        SpendingControl::Body(id) => format!("the limit of {}", body(id)),
+        SpendingControl::Wallet(id) => format!("the wallet of {}", body(id)),
+        SpendingControl::Reserve => "the reserve".to_owned(),
+    };
+    let largest = procedure.largest_payment;
+    let mut found = Vec::from_iter(
+        largest.map(|(most, by)| format!("No proposal above {} can be paid: that is {}.", money(most), called(by))),
+    );
+    if source.pays == Pays::Nothing || procedure.control.as_ref().is_err_and(|why| *why == ABOVE_LIMIT) {
+        return found;
+    }
+    let approvers = scenario.possible_approvers(source, procedure.band.cost());
+    let of_bodies = approvers.iter().flat_map(|approver| scenario.limits_on(source, *approver));
+    for (control, limit) in
+        scenario.limits_on(source, None).chain(of_bodies.filter(|(by, _)| matches!(by, SpendingControl::Body(_))))
+    {
+        let is_avoidable = matches!(control, SpendingControl::Body(_)) && approvers.len() > 1;
+        let each = limit.request.filter(|_| is_avoidable).map(|most| format!("{} a proposal", money(most)));
+        let total = limit.amount.zip(limit.every).map(|(most, every)| format!("{} in each period of {every}", money(most)));
+        let (amounts, when) =
+            (Vec::from_iter(each.into_iter().chain(total)), if is_avoidable { ", if it approves last" } else { "" });
+        found.extend((!amounts.is_empty()).then(|| capital(&format!("{} allows {}{when}.", called(control), list(&amounts)))));
+    }
+    if let Some((id, wallet)) = scenario.wallet_of(source).and_then(|id| Some((id, scenario.bodies[id.idx()].wallet?))) {
+        let holds = wallet.every.map_or_else(|| "at the start".to_owned(), |every| format!("after each top-up, every {every}"));
+        let more = if scenario.is_refilled_by_decision(id) { ", and a decision can add to it" } else { "" };
+        found.push(format!("Only the wallet of {} pays: it holds {} {holds}{more}.", body(id), money(wallet.amount)));
+    } else if let Some(reserve) = scenario.organisation.treasury.reserve.filter(|reserve| reserve.0 > 0) {
+        let can = if scenario.kinds[source.kind.idx()].uses_reserve { "can" } else { "cannot" };
+        found.push(format!("The reserve of {} {can} be spent this way.", money(reserve)));
+    }
+    found
+}
+
+/// Who can have a member dismissed where no motion is needed; `None` where one is, or nobody is dismissed.
+pub fn dismissal_without_motion(scenario: &Scenario) -> Option<String> {
+    let sanctions = scenario.organisation.sanctions.as_ref().filter(|sanctions| sanctions.dismiss == Some(Dismissal::AtOnce))?;
+    let accuser = " One member who names self-dealing can have the proposer of a stopped proposal dismissed.";
+    let accuser = if sanctions.on.contains(&Trigger::Accusation) { accuser } else { "" };
+    Some(format!(
+        "A member against whom a case opens is dismissed at once: nobody votes on it, and nobody can prevent it.{accuser}"
+    ))
 }
 
 /// The same of one game.
@@ -53,7 +121,8 @@ pub fn told(scenario: &Scenario, control: &Result<Control, &'static str>) -> Str
             let [carry, stop] = [(&control.carry, "pass"), (&control.stop, "stop")].map(|side| who_can(scenario, control, side));
             format!("{carry} {stop}")
         }
-        Err(why @ (Compound::NEVER | Compound::ALWAYS)) => format!("{}.", capital(why)),
+        Err(why @ (Compound::NEVER | Compound::ALWAYS | ABOVE_LIMIT)) => format!("{}.", capital(why)),
+        Err(why) if why.starts_with(NOT_COMPUTED) => format!("{}.", capital(why)),
         Err(why) => format!("Who can pass or stop it cannot be read off the rules: {why}."),
     }
 }

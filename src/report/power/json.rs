@@ -70,6 +70,9 @@ fn seats_json(sheet: &Sheet) -> Vec<Value> {
             "weight_share": sheet.share(seat),
             "swings": power.banzhaf.counts.as_ref().map(|counts| counts.swings[seat].to_string()),
         });
+        if sheet.casting_vote == Some(seat) {
+            object["casting_vote"] = Value::Bool(true);
+        }
         for ((name, index), exact) in INDICES.into_iter().zip(sheet.indices(seat)).zip(exact(seat)) {
             object[name] = index.map_or(Value::Null, |index| estimate_json(index, exact));
         }

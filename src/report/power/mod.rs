@@ -21,12 +21,16 @@ pub struct PowerReport {
     pub whole_way: Vec<routes::RoutePower>,
     /// Power in each stage on its own.
     pub stages: Vec<stages::AtRest>,
+    /// Who can have a member dismissed, as sentences, if that needs no motion.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub dismissal: Option<String>,
 }
 
 impl PowerReport {
     /// Computes the indices: exactly if that takes only seconds, and otherwise by sampling.
     pub fn new(scenario: &Scenario) -> Self {
         let (whole_way, stages) = (routes::power_of_all_routes(scenario), stages::of(scenario));
-        PowerReport { scenario: scenario.name.clone(), seed: scenario.seed.to_string(), replicate: 0, whole_way, stages }
+        let (seed, dismissal) = (scenario.seed.to_string(), crate::story::control::dismissal_without_motion(scenario));
+        PowerReport { scenario: scenario.name.clone(), seed, replicate: 0, whole_way, stages, dismissal }
     }
 }

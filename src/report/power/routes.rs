@@ -4,7 +4,7 @@ use crate::control::{self, Coalitions, Control, CostBand, Procedure};
 use crate::power::{Estimate, Indices, Method, PowerTable};
 use crate::scenario::Scenario;
 use crate::story;
-use crate::units::PartyId;
+use crate::units::{Money, PartyId};
 use serde::Serialize;
 
 /// Voting power over the route of one kind and size of decision.
@@ -14,7 +14,7 @@ pub struct RoutePower {
     pub kind: String,
     /// The costs of the proposals that take this route.
     pub cost: CostBand,
-    /// The team, if it decides on its own proposals.
+    /// The team, if it decides on its own proposals, is recused from them, or has its own limit or wallet.
     pub team: Option<String>,
     /// The proposer, if recused.
     pub proposer: Option<String>,
@@ -30,6 +30,29 @@ pub struct RoutePower {
     pub no_power_because: Option<&'static str>,
     /// Power through elections, if an elected body takes part.
     pub election: Option<ElectionPower>,
+    /// What is decided, if it is a motion.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub motion: Option<MotionSubject>,
+    /// The groups that stand aside as beneficiaries.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub recused: Vec<String>,
+    /// The most that one proposal can be paid, if a limit or a wallet allows less than `cost` does.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub largest_payment: Option<Money>,
+    /// The limits, the wallet and the reserve that bound what a coalition can take, as sentences.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub bounds: Vec<String>,
+}
+
+/// A motion to dismiss a member, or to remove one from a body.
+#[derive(Serialize)]
+pub struct MotionSubject {
+    /// The name of the stream: `dismissal`, or `BODY_removal`.
+    pub name: String,
+    /// The body from which the accused is removed; `None` for a dismissal.
+    pub removal_from: Option<String>,
+    /// The accused, as an example; `None` for one who has no seat in these stages.
+    pub accused: Option<String>,
 }
 
 /// Voting power if the elected vote as their electors wish.
@@ -105,7 +128,7 @@ pub(super) fn power_of_all_routes(scenario: &Scenario) -> Vec<RoutePower> {
         let kind = &scenario.kinds[kind.idx()];
         RoutePower {
             kind: kind.name.clone(),
-            cost: *band,
+            cost: if procedure.motion.is_some() { CostBand { above: None, at_most: Some(Money(0)) } } else { *band },
             team: own.map(|body| scenario.bodies[body.idx()].name.clone()),
             proposer: proposer.map(|party| member_name(scenario, party)),
             stages: stages.iter().map(|stage| kind.route[stage.idx()].name.clone()).collect(),
@@ -118,6 +141,14 @@ pub(super) fn power_of_all_routes(scenario: &Scenario) -> Vec<RoutePower> {
                 power: power(electing),
                 electors_shapley_shubik: tables(control, electing).map(|both| elector_power(scenario, both.into())),
             }),
+            motion: procedure.motion.map(|motion| MotionSubject {
+                name: scenario.sources[procedure.source.idx()].name.clone(),
+                removal_from: motion.removal_from.map(|body| scenario.bodies[body.idx()].name.clone()),
+                accused: motion.accused.map(|party| member_name(scenario, party)),
+            }),
+            recused: procedure.recused.iter().map(|group| scenario.groups[group.idx()].name.clone()).collect(),
+            largest_payment: procedure.largest_payment.map(|(most, _)| most),
+            bounds: story::control::spending_bounds(scenario, procedure),
         }
     });
     routes.collect()

@@ -64,6 +64,8 @@ pub struct Sheet {
     pub concentration: Option<Concentration>,
     /// Root of the randomness of what is sampled.
     pub seed: u64,
+    /// The seat that has a casting vote beside its weight.
+    pub casting_vote: Option<usize>,
 }
 
 impl Sheet {
@@ -73,7 +75,7 @@ impl Sheet {
         let power = Power::of(&body, &mut stream);
         let concentration = Concentration::of(weights.as_slice());
         let total = weights.iter().copied().map(u128::from).sum();
-        Sheet { names, weights, unit, groups: Vec::new(), body, power, total, concentration, seed }
+        Sheet { names, weights, unit, groups: Vec::new(), body, power, total, concentration, seed, casting_vote: None }
     }
 
     /// A seat's share of the weight; `None` where nobody has any.
@@ -137,6 +139,8 @@ impl Sheet {
             return format!("{done} enough groups, each by its own weight");
         };
         let (quotas, total, n) = (game.quotas(), game.total(), game.n_players());
+        // The game counts a casting vote as a fraction of a vote.
+        let total = if self.casting_vote.is_some() { self.total } else { total };
         if quotas[0] == quotas[n] {
             let quota = match &self.unit {
                 Unit::Lots { quota, places, .. } => format_decimal(quota.clone(), *places),
@@ -149,7 +153,10 @@ impl Sheet {
             if n == 1 && quota == "1" && self.fmt_ceiling(total) == "1" {
                 return format!("{done} the only vote");
             }
-            return format!("{done} {quota} or more of {} votes", self.fmt_ceiling(total));
+            let breaks_tie = self.casting_vote.is_some() && quotas[0] % u128::from(Weight::ONE.0) == 1;
+            let tie =
+                if breaks_tie { format!(", or by {} with the casting vote", self.votes(quotas[0] - 1)) } else { String::new() };
+            return format!("{done} {quota} or more of {} votes{tie}", self.fmt_ceiling(total));
         }
         let heads = quotas.iter().position(|&quota| quota <= total).unwrap_or(n);
         match quotas[heads..].iter().all(|&quota| quota == 0) {
@@ -164,6 +171,7 @@ impl Sheet {
         let quotas = game.quotas();
         (quotas.first() == quotas.last()).then(|| match &self.unit {
             Unit::Lots { quota, places, .. } => format_decimal(quota.clone(), *places),
+            Unit::Millionths if self.casting_vote.is_some() => self.fmt_ceiling(quotas[0]),
             Unit::Millionths | Unit::Parts(_) => self.votes(quotas[0]),
         })
     }

@@ -1,6 +1,7 @@
 //! Converts each stage of a scenario to a static voting body, as at the start of a run.
 
 use super::sheet::{Group, Sheet, Unit};
+use crate::control::without_casting_vote;
 use crate::dice::Key;
 use crate::engine::Simulation;
 use crate::power::{Seat, at_rest};
@@ -72,9 +73,10 @@ fn stage_power(scenario: &Scenario, world: &World, stage: &Stage, row: usize, ki
     let per_vote = scenario.per_vote(stage);
     let unit = if (per_vote - Weight::ONE.0 as f64).abs() < 1.0 { Unit::Millionths } else { Unit::Parts(per_vote) };
     let found = at_rest(&stage.mechanism, &voters, scenario.panel(stage, 0)).map(|game| {
-        let weights = voters.iter().map(|seat| seat.weight.0).collect();
+        let weights = voters.iter().map(|seat| without_casting_vote(stage, seat.weight).0).collect();
+        let casting_vote = voters.iter().position(|seat| without_casting_vote(stage, seat.weight) != seat.weight);
         let sheet = Sheet::of(names.collect(), weights, unit, game, (scenario.seed, Key::of(&address)));
-        Sheet { groups: groups.collect(), ..sheet }
+        Sheet { groups: groups.collect(), casting_vote, ..sheet }
     });
     let notes = stage_caveats(scenario, stage);
     AtRest { kind: kind.to_owned(), stage: stage.name.clone(), body, mechanism: stage.mechanism.key(), notes, found }
@@ -89,5 +91,6 @@ fn stage_caveats(scenario: &Scenario, stage: &Stage) -> Vec<&'static str> {
     notes.extend(stage.mechanism.remarks());
     notes.extend(stage.mechanism.weighting().cap.map(|_| "weights are capped"));
     notes.extend(stage.recuses_proposer.then_some("for a proposer from outside this body"));
+    notes.extend(stage.recuses_beneficiaries.then_some("before any beneficiary stands aside"));
     notes
 }

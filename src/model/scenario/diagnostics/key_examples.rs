@@ -4,7 +4,7 @@ use crate::scenario::schema::{SCHEMA, ways};
 use serde_json::Value;
 
 /// Paths, where `*` stands for any name, and what may stand there.
-const EXAMPLE_VALUES: [(&str, &str); 43] = [
+const EXAMPLE_VALUES: [(&str, &str); 74] = [
     ("question", "\"Does a longer window protect us?\""),
     ("without", "\"decisions.operational.route.vote\""),
     ("horizon", "\"2 years\""),
@@ -18,14 +18,31 @@ const EXAMPLE_VALUES: [(&str, &str); 43] = [
     ("bodies.*.kind", "\"council\""),
     ("bodies.*.meets", "{ every = \"30 days\" }"),
     ("bodies.*.meets.every", "\"30 days\""),
+    ("bodies.*.limit", "{ request = 30_000 }"),
+    ("bodies.*.wallet", "{ amount = 1_000, every = \"90 days\" }"),
+    ("bodies.*.wallet.amount", "1_000"),
+    ("bodies.*.removal", "{ body = \"board\", kind = \"operational\" }"),
+    ("bodies.*.ex_officio", "[\"partners\"]"),
+    ("bodies.*.elected.weight", "\"contribution\""),
+    ("bodies.*.elected.staggered", "2"),
+    ("bodies.*.elected.by_election", "\"30 days\""),
     ("cells.*.members", "5"),
     ("cells.*.work", "{ arrivals = \"2 per month\", size = 5_000 }"),
     ("cells.*.work.arrivals", "\"2 per month\""),
     ("cells.*.work.size", "5_000"),
+    ("cells.*.limit", "{ amount = 100_000, every = \"90 days\" }"),
+    ("cells.*.wallet", "{ amount = 1_000, every = \"90 days\" }"),
+    ("cells.*.wallet.amount", "1_000"),
     ("proposals.*.body", "\"board\""),
     ("proposals.*.kind", "\"operational\""),
     ("proposals.*.arrivals", "\"2 per month\""),
     ("proposals.*.size", "5_000"),
+    ("proposals.*.refills", "\"makers\""),
+    ("decisions.*.limit", "{ request = 30_000 }"),
+    ("decisions.*.uses_reserve", "true"),
+    ("decisions.*.instalments", "{ count = 3, every = \"30 days\" }"),
+    ("decisions.*.instalments.count", "3"),
+    ("decisions.*.instalments.every", "\"30 days\""),
     ("decisions.*.route", "[{ vote = { body = \"board\", period = \"7 days\" } }]"),
     ("decisions.*.route.*.vote", "{ body = \"board\", period = \"7 days\" }"),
     ("decisions.*.route.*.vote.period", "\"7 days\""),
@@ -34,6 +51,7 @@ const EXAMPLE_VALUES: [(&str, &str); 43] = [
     ("decisions.*.route.*.vote.early", "\"decided\""),
     ("decisions.*.route.*.vote.veto", "{ above_of_cast = \"1/3\" }"),
     ("decisions.*.route.*.vote.confirm", "\"2 days\""),
+    ("decisions.*.route.*.vote.casting_vote", "\"partners\""),
     ("decisions.*.route.*.vote.delegation", "{ hops = 1 }"),
     ("decisions.*.route.*.optimistic", "{ body = \"board\", window = \"3 days\", objections = { seats = 2 } }"),
     ("decisions.*.route.*.optimistic.window", "\"3 days\""),
@@ -45,6 +63,19 @@ const EXAMPLE_VALUES: [(&str, &str); 43] = [
     ("decisions.*.route.*.timelock", "{ delay = \"2 days\" }"),
     ("decisions.*.route.*.when", "{ cost_above = 1_000 }"),
     ("decisions.*.route.*.on_block", "\"reject\""),
+    ("decisions.*.route.*.recuse", "\"proposer\""),
+    ("treasury", "{ reserve = 1_000 }"),
+    ("treasury.reserve", "1_000"),
+    ("treasury.income", "{ amount = 10_000, every = \"30 days\" }"),
+    ("treasury.income.amount", "10_000"),
+    ("treasury.income.every", "\"30 days\""),
+    ("sanctions", "{ suspend = \"60 days\" }"),
+    ("sanctions.on", "[\"discovery\"]"),
+    ("sanctions.suspend", "\"60 days\""),
+    ("sanctions.dismiss", "{ proposed = { body = \"board\", kind = \"operational\" } }"),
+    ("sanctions.recover", "{ share = \"25%\", takes = \"180 days\" }"),
+    ("audit", "{ every = \"90 days\" }"),
+    ("audit.every", "\"90 days\""),
     ("exit", "{ takes = \"own_uncommitted\" }"),
     (
         "adversary",
@@ -123,16 +154,24 @@ pledge    = 1_000
 [bodies.board]
 kind  = "stakeholder_group"
 meets = { every = "30 days" }
+elected = { by = "makers", seats = 3, term = "1 year" }
 
 [cells.makers]
 members = 5
 work    = { arrivals = "2 per month", size = 5_000 }
+wallet  = { amount = 1_000 }
+
+[treasury]
+income = { amount = 1_000, every = "30 days" }
 
 [proposals.plans]
 body     = "board"
 kind     = "operational"
 arrivals = "1 per month"
 size     = 1_000
+
+[decisions.operational]
+instalments = { count = 2, every = "30 days" }
 
 [[decisions.operational.route]]
 "#;
@@ -141,7 +180,7 @@ size     = 1_000
     fn every_example_may_stand_where_it_is_shown() {
         for (pattern, value) in EXAMPLE_VALUES {
             let stage = |word: &str| EXAMPLE_VALUES.iter().find(|(pattern, _)| *pattern == format!("decisions.*.route.*.{word}"));
-            let word = pattern.split('.').nth(4).filter(|word| !["when", "on_block"].contains(word)).unwrap_or("vote");
+            let word = pattern.split('.').nth(4).filter(|word| !["when", "on_block", "recuse"].contains(word)).unwrap_or("vote");
             let text = format!("{PLACE}{word} = {}\n", stage(word).expect("every stage that has keys here has an example").1);
             let name = |section: &str| match section {
                 "people" => "partners",

@@ -5,4 +5,5 @@ pub(crate) mod expected_merit;
 pub(super) mod longest_route;
 pub(crate) mod outlook;
 pub(super) mod resource_demand;
+mod spending_bounds;
 pub(super) mod timing;

@@ -12,7 +12,8 @@ pub(crate) const DAYS_PER_MONTH: f64 = 30.0;
 pub struct Outlook {
     /// Work asked of each cell / its capacity at motivation 1, from 0; above 1 its queue grows for ever.
     pub loads: Vec<f64>,
-    /// Months until all money paid in is spent; `None` where no money limits anything, or nothing costs any.
+    /// Months until the pledges and income of a run are spent down to the reserve; `None` where no money limits anything, or
+    /// nothing costs any.
     pub runway_months: Option<f64>,
     /// Length of the run in the same months.
     pub horizon_months: f64,
@@ -24,10 +25,9 @@ impl Scenario {
     /// A cell's load is its submitted ideas a day, times their mean cost, over day rate, members and skill.
     pub fn outlook(&self) -> Outlook {
         let loads = (0..self.cells.len()).map(|cell| self.cell_utilisation(cell)).collect();
-        let paid: f64 = self.groups.iter().map(|group| self.expected_contribution(group)).sum();
         let costs = |source: &&Source| matches!(source.pays, Pays::Work(_) | Pays::AtOnce);
         let daily: f64 = self.sources.iter().filter(costs).map(|source| self.daily_requested_cost(source)).sum();
-        let runway_months = (paid > 0.0 && daily > 0.0).then(|| paid / daily / DAYS_PER_MONTH);
+        let runway_months = (self.expected_funds() > 0.0 && daily > 0.0).then(|| self.spendable_funds() / daily / DAYS_PER_MONTH);
         Outlook { loads, runway_months, horizon_months: self.clock.days(self.horizon) / DAYS_PER_MONTH }
     }
 

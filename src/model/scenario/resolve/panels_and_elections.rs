@@ -2,9 +2,12 @@
 
 use super::Resolver;
 use super::routes::Participants;
+use super::weight::may_have_weight;
 use crate::scenario::file::{BodyFile, DrawnFile, Length};
 use folkmoot_base::rules::election::{Election, Recall};
 use folkmoot_base::rules::route::Decider;
+use folkmoot_base::rules::weight::Measure;
+use folkmoot_base::rules::{Defect, Flaw};
 use folkmoot_base::units::GroupId;
 
 impl Resolver<'_, '_> {
@@ -15,6 +18,33 @@ impl Resolver<'_, '_> {
             if let Some(drawn) = body.drawn.filter(|drawn| self.is_fully_parsed && *drawn > there && there > 0) {
                 let message = format!("{drawn} seats are drawn from {there} members: all of them sit, and no more");
                 self.warn(&format!("bodies.{}.drawn.seats", body.name), message, format!("draw at most {there}"));
+            }
+        }
+    }
+
+    /// Nobody is seated without a vote, so an election in which no elector has any weight fills no seat.
+    pub(super) fn check_electors_have_weight(&mut self, seats: &Participants) {
+        let starts_with_reputation = self.file.reputation.as_ref().is_none_or(|reputation| reputation.start.0 > 0);
+        for body in seats.bodies {
+            let Some(Election { by, weight: Some(basis), .. }) = body.elected else { continue };
+            let Some(electors) = seats.bodies.get(by.idx()).filter(|_| self.is_fully_parsed) else { continue };
+            let is_held = |measure: Measure| match measure {
+                Measure::Seat => true,
+                Measure::Reputation => starts_with_reputation,
+                Measure::Tokens | Measure::Contribution => {
+                    seats.groups_of(electors).iter().any(|it| may_have_weight(it, measure))
+                }
+            };
+            if !Measure::ALL.into_iter().any(|measure| basis.reads(measure) && is_held(measure)) {
+                let message =
+                    format!("nobody in `{}` has any of this weight, so nobody is elected to `{}`", electors.name, body.name);
+                let hint = "give the electors weight, or write `weight = \"per_seat\"`";
+                self.report_defects([Defect::new(
+                    Flaw::UnheldWeight,
+                    format!("bodies.{}.elected.weight", body.name),
+                    message,
+                    hint,
+                )]);
             }
         }
     }

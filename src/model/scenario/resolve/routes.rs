@@ -57,6 +57,7 @@ impl Resolver<'_, '_> {
         let file = self.file;
         let seats = Participants { bodies, groups };
         self.check_panel_sizes(&seats);
+        self.check_electors_have_weight(&seats);
         self.check_body_rounding(&seats);
         let mut kinds = Vec::new();
         for (name, kind) in &file.decisions.0 {

@@ -1,0 +1,261 @@
+//! Builds the game of one proposal or motion: who has a say in each stage, and who stands aside.
+
+use super::{ABOVE_LIMIT, Coalitions, Control, CostBand, Motion, Procedure, bands};
+use crate::scenario::{BenefitsFrom, Scenario, Source};
+use crate::world::World;
+use folkmoot_base::power::{Acts, Assembly, Compound, Seat, Seating};
+use folkmoot_base::rules::election::{Ballot, Election};
+use folkmoot_base::rules::route::{Decider, Judge};
+use folkmoot_base::rules::weight::Basis;
+use folkmoot_base::rules::{Asks, Ending, Facts, Next, Route, Stage, Vote};
+use folkmoot_base::units::{BodyId, GroupId, Money, PartyId, SourceId, StageId, Ticks, Weight};
+
+/// What is asked for, and by whom.
+#[derive(Clone, Copy)]
+pub(super) struct ProposalCase<'w> {
+    scenario: &'w Scenario,
+    world: &'w World<'w>,
+    route: &'w Route,
+    proposal_source: SourceId,
+    cost_band: CostBand,
+    /// See [`Procedure::own`].
+    own: Option<BodyId>,
+    /// The proposer, or the accused of a motion, where that costs a seat on the way.
+    absent: Option<PartyId>,
+}
+
+impl<'w> ProposalCase<'w> {
+    pub fn new(world: &'w World<'w>, proposal_source: SourceId, cost_band: CostBand) -> Self {
+        let scenario = world.scenario();
+        let route = &scenario.kinds[scenario.sources[proposal_source.idx()].kind.idx()].route;
+        ProposalCase { scenario, world, route, proposal_source, cost_band, own: None, absent: None }
+    }
+
+    /// A motion costs nothing, so it takes the stages of the cheapest band.
+    pub fn of_motion(world: &'w World<'w>, source: SourceId) -> Self {
+        let scenario = world.scenario();
+        Self::new(world, source, bands(&scenario.kinds[scenario.sources[source.idx()].kind.idx()].route)[0])
+    }
+
+    pub fn without(self, party: PartyId) -> Self {
+        ProposalCase { absent: Some(party), ..self }
+    }
+
+    /// Cases of one kind and band with the same key are the same.
+    pub fn key(&self) -> (Option<PartyId>, Option<BodyId>) {
+        (self.absent, self.own)
+    }
+
+    /// One case for each proposer who makes a difference.
+    pub fn by_proposer(self) -> Vec<Self> {
+        let (scenario, source, stages) = (self.scenario, self.source(), self.compound_game(false).0);
+        let decides = stages.iter().any(|(stage, _)| self.route[stage.idx()].decider == Decider::OwnCell);
+        let mut recused = stages.iter().flat_map(|(stage, _)| self.recused_groups(*stage));
+        let benefits = recused.any(|group| scenario.groups[group.idx()].benefits_from != BenefitsFrom::Everything);
+        let has_limit = source.cell().is_some_and(|cell| scenario.cells[cell.idx()].limit.is_some());
+        let own = (decides || benefits || has_limit || scenario.wallet_of(source).is_some()).then_some(source.body);
+        self.proposer_set(&stages).into_iter().map(|absent| ProposalCase { own, absent, ..self }).collect()
+    }
+
+    /// One case for an accused without a seat on the way, and one for the first of each group with seats that no earlier one has.
+    pub fn by_accused(self) -> Vec<Self> {
+        let (stages, game) = self.compound_game(false);
+        let has_seat = |party: &PartyId| {
+            stages.iter().any(|(_, assembly)| assembly.seats.binary_search_by_key(party, |(holder, _)| *holder).is_ok())
+        };
+        let (mut seated, others): (Vec<PartyId>, Vec<PartyId>) = match self.removal_from() {
+            Some(body) => self.world.seats().members(body).partition(has_seat),
+            None => (0..self.world.parties().active().len()).map(PartyId::at).partition(has_seat),
+        };
+        seated.dedup_by_key(|party| self.scenario.group_of(*party));
+        let is_alike = |one: PartyId, other: PartyId| game.as_ref().is_ok_and(|game| game.are_alike(&[one, other]));
+        let distinct = seated.iter().enumerate().filter(|(at, one)| !seated[..*at].iter().any(|other| is_alike(**one, *other)));
+        let outsider = (seated.is_empty() || !others.is_empty()).then_some(self);
+        outsider.into_iter().chain(distinct.map(|(_, party)| self.without(*party))).collect()
+    }
+
+    pub fn analyse_procedure(&self) -> Procedure {
+        let (source, band) = (self.source(), self.cost_band);
+        let (stages, control) = self.find_coalitions(false);
+        let largest_payment =
+            self.scenario.largest_payment(source, band.cost()).filter(|(most, _)| band.at_most.is_none_or(|top| *most < top));
+        let is_payable = largest_payment.is_none_or(|(most, _)| most > band.above.unwrap_or_default());
+        let is_elected = is_payable && !source.is_motion && stages.iter().any(|stage| self.election_rule(*stage).is_some());
+        let obstacle = stages.iter().find_map(|stage| self.obstacle_to_election_game(*stage));
+        let mut notes: Vec<&str> = stages.iter().flat_map(|stage| self.stage_assumptions(*stage)).collect();
+        notes.sort_unstable();
+        notes.dedup();
+        let mut recused: Vec<GroupId> = stages.iter().flat_map(|stage| self.recused_groups(*stage)).collect();
+        recused.sort_unstable();
+        recused.dedup();
+        Procedure {
+            kind: source.kind,
+            band,
+            own: self.own,
+            proposer: self.absent.filter(|_| !source.is_motion),
+            bypassed: stages.iter().copied().filter(|stage| self.is_bypassed_by_lapse(*stage)).collect(),
+            stages,
+            notes,
+            control: if is_payable { control } else { Err(ABOVE_LIMIT) },
+            by_election: is_elected.then(|| obstacle.map_or_else(|| self.find_coalitions(true).1, Err)),
+            source: self.proposal_source,
+            motion: source.is_motion.then(|| Motion { removal_from: self.removal_from(), accused: self.absent }),
+            recused,
+            largest_payment,
+        }
+    }
+
+    fn source(&self) -> &'w Source {
+        &self.scenario.sources[self.proposal_source.idx()]
+    }
+
+    fn removal_from(&self) -> Option<BodyId> {
+        self.scenario.bodies.iter().position(|body| body.removal == Some(self.proposal_source)).map(BodyId::at)
+    }
+
+    /// The accused of a motion, if its seats are vacant while the motion is decided.
+    fn suspended(&self) -> Option<PartyId> {
+        let suspends = self.scenario.organisation.sanctions.as_ref().is_some_and(|sanctions| sanctions.suspend.is_some());
+        self.absent.filter(|_| suspends && self.source().is_motion && self.removal_from().is_none())
+    }
+
+    fn recused_groups(&self, id: StageId) -> impl Iterator<Item = GroupId> {
+        let seated = self.deciding_body(id).into_iter().flat_map(|body| self.scenario.bodies[body.idx()].groups.iter().copied());
+        seated.filter(move |group| self.scenario.is_group_recused(&self.route[id.idx()], *group, self.proposal_source))
+    }
+
+    /// Why the game among electors, which gives each one vote for equal seats that are filled together, does not describe a stage.
+    fn obstacle_to_election_game(&self, id: StageId) -> Option<&'static str> {
+        let (election, body) = (self.election_rule(id)?, &self.scenario.bodies[self.deciding_body(id)?.idx()]);
+        let obstacles = [
+            (election.weight.is_some_and(|basis| basis != Basis::PerSeat), "this is not computed for weighted elections"),
+            (!body.ex_officio.is_empty(), "this is not computed for a body with ex officio seats"),
+            (
+                election.staggered.is_some() && election.ballot == Ballot::Single,
+                "this is not computed for staggered terms with one vote for each elector",
+            ),
+            (self.route[id.idx()].chair.is_some(), "this is not computed for an elected body with a casting vote"),
+            (self.recused_groups(id).next().is_some(), "this is not computed where elected members stand aside as beneficiaries"),
+        ];
+        obstacles.into_iter().find_map(|(holds, why)| holds.then_some(why))
+    }
+
+    fn find_coalitions(&self, electors_play: bool) -> (Vec<StageId>, Result<Control, &'static str>) {
+        let (stages, game) = self.compound_game(electors_play);
+        let players = |(stage, assembly): &(StageId, Assembly)| match &assembly.seating {
+            Seating::Election(election, electors) => Some((election.by, electors.clone())),
+            Seating::Own | Seating::Panel(_) => {
+                Some((self.deciding_body(*stage)?, assembly.seats.iter().map(|(party, _)| *party).collect()))
+            }
+        };
+        let control = game.map(|game| Control {
+            n_parties: game.parties().len(),
+            carry: Coalitions::from_game(self.scenario, &game, Acts::Carry),
+            stop: Coalitions::from_game(self.scenario, &game, Acts::Stop),
+            bodies: stages.iter().filter_map(players).collect(),
+            has_panel: stages.iter().any(|(_, assembly)| matches!(assembly.seating, Seating::Panel(_))),
+            game,
+        });
+        (stages.iter().map(|(stage, _)| *stage).collect(), control)
+    }
+
+    /// The stages that it may enter with who sits there, and their game.
+    fn compound_game(&self, electors_play: bool) -> (Vec<(StageId, Assembly)>, Result<Compound, &'static str>) {
+        let mut stages = Vec::new();
+        let game = Compound::of(self.route, self.cost_band.cost(), &mut |stage| {
+            let assembly = self.stage_participants(stage, electors_play);
+            stages.push((stage, assembly.clone()));
+            assembly
+        });
+        stages.sort_by_key(|(stage, _)| *stage);
+        (stages, game)
+    }
+
+    fn stage_participants(&self, id: StageId, electors_play: bool) -> Assembly {
+        let (stage, chairs) = (&self.route[id.idx()], self.world.seats());
+        let row = chairs.row_of(self.proposal_source, id);
+        let holders = chairs.holders(row, self.world.parties().active()).take(chairs.row(row).electorate.seats as usize);
+        let mut seats: Vec<(PartyId, Seat)> = holders.map(|(group, party, weight)| (party, Seat { group, weight })).collect();
+        if let Some((election, body)) = self.election_rule(id).zip(self.deciding_body(id)).filter(|_| electors_play) {
+            let electors: Vec<PartyId> = chairs.members(election.by).collect();
+            // Nobody is seated without a vote.
+            let filled =
+                election.seats.min(chairs.n_seats(body)).min(election.votes_each().saturating_mul(electors.len() as u32));
+            return Assembly { seats, seating: Seating::Election(Election { seats: filled, ..election }, electors) };
+        }
+        if let Some(suspended) = self.suspended() {
+            self.hand_over_office(stage, row, suspended, &mut seats);
+        }
+        let recused: Vec<usize> = self.recused_groups(id).map(GroupId::idx).collect();
+        let absent = self.absent.filter(|_| stage.recuses_proposer || self.source().is_motion);
+        seats.retain(|(party, _)| Some(*party) != absent && !recused.contains(&self.scenario.group_of(*party)));
+        let panel = self.scenario.panel(stage, 0).filter(|size| (*size as usize) < seats.len());
+        Assembly { seats, seating: panel.map_or(Seating::Own, Seating::Panel) }
+    }
+
+    /// Gives the next member the sole say or the casting vote that a suspended member had.
+    fn hand_over_office(&self, stage: &Stage, row: usize, suspended: PartyId, seats: &mut Vec<(PartyId, Seat)>) {
+        let Some(at) = seats.iter().position(|(party, _)| *party == suspended) else { return };
+        let held = seats[at].1;
+        if stage.mechanism.is_alone() && seats.len() == 1 {
+            let deputy = self.world.seats().holders(row, self.world.parties().active()).nth(1);
+            seats.extend(deputy.map(|(group, party, _)| (party, Seat { group, ..held })));
+        } else if stage.chair.is_some() && held.weight > Weight::ONE {
+            let deputy = seats.get_mut(at + 1).filter(|(_, seat)| seat.group == held.group);
+            deputy.into_iter().for_each(|(_, seat)| seat.weight += Vote::CASTING_WEIGHT);
+        }
+    }
+
+    /// Of those who may ask: the first of each group who must stay out somewhere, and `None` for all who need not.
+    fn proposer_set(&self, stages: &[(StageId, Assembly)]) -> Vec<Option<PartyId>> {
+        let stays_out = |party: &PartyId| {
+            let mut recusing = stages.iter().filter(|(stage, _)| self.route[stage.idx()].recuses_proposer);
+            recusing.any(|(_, assembly)| assembly.seats.binary_search_by_key(party, |(holder, _)| *holder).is_ok())
+        };
+        let members = self.world.seats().members(self.scenario.sources[self.proposal_source.idx()].body);
+        let (mut recused, others): (Vec<PartyId>, Vec<PartyId>) = members.partition(stays_out);
+        recused.dedup_by_key(|party| self.scenario.group_of(*party));
+        (recused.is_empty() || !others.is_empty()).then_some(None).into_iter().chain(recused.into_iter().map(Some)).collect()
+    }
+
+    /// The body that is asked in a stage.
+    fn deciding_body(&self, stage: StageId) -> Option<BodyId> {
+        let Stage { decider, mechanism, .. } = &self.route[stage.idx()];
+        decider.body(self.scenario.sources[self.proposal_source.idx()].body).filter(|_| mechanism.asks() != Asks::Nothing)
+    }
+
+    fn election_rule(&self, stage: StageId) -> Option<Election> {
+        self.scenario.bodies[self.deciding_body(stage)?.idx()].elected
+    }
+
+    /// Whether silence does not pass a stage, and what lapses there goes further than what is refused.
+    fn is_bypassed_by_lapse(&self, id: StageId) -> bool {
+        let (stage, seats) = (&self.route[id.idx()], self.world.seats());
+        let silence =
+            Facts { elapsed: Ticks(u32::MAX), ..Facts::all_spoken(seats.row(seats.row_of(self.proposal_source, id)).electorate) };
+        let goes_on = matches!(stage.on_lapse, Next::Escalate(_) | Next::Continue) && stage.on_lapse != stage.on_block;
+        goes_on && stage.ending(&silence) != Some(Ending::Pass)
+    }
+
+    fn stage_assumptions(&self, id: StageId) -> impl Iterator<Item = &'static str> {
+        let stage = &self.route[id.idx()];
+        let revises = [stage.on_pass, stage.on_block, stage.on_lapse].iter().any(|next| matches!(next, Next::Revise { .. }));
+        let weighting = stage.mechanism.weighting();
+        let is_relative =
+            weighting.cap.is_some() || matches!(weighting.basis, Basis::Mixed(_)) || self.scenario.is_federated(stage);
+        let notes = [
+            (is_relative && self.suspended().is_some(), "weights as before the suspension"),
+            (stage.chair.is_some(), "the chair's casting vote decides a tie"),
+            (stage.judge != Judge::Nobody, "no objection is dismissed"),
+            (stage.mechanism.bond() > Money(0), "everybody can afford to object"),
+            (stage.mechanism.delegation().is_some(), "no votes are delegated"),
+            (stage.mechanism.draws(0).is_some(), "nobody appeals to a larger jury"),
+            (self.scenario.panel(stage, 0).is_some(), "indices are means over all panels that may be drawn"),
+            (self.election_rule(id).is_some(), "seats as first elected"),
+            (self.is_bypassed_by_lapse(id), "everybody votes"),
+            (revises, "a revision changes nobody's mind"),
+            (self.scenario.organisation.protest.is_some(), "no protest delays the proposal"),
+        ];
+        notes.into_iter().filter_map(|(holds, note)| holds.then_some(note))
+    }
+}

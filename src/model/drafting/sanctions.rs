@@ -1,0 +1,185 @@
+//! Finds sanctions, audits and motions that have no effect, or that can be evaded or abused.
+
+use super::stage_context::StageContext;
+use super::unused_stages::ways;
+use super::{body_path, length};
+use crate::control::motion_against;
+use crate::scenario::{Audit, Dismissal, Sanctions, Scenario, Source, Trigger};
+use crate::world::World;
+use folkmoot_base::rules::route::{self, Ending, Step};
+use folkmoot_base::rules::{Asks, Defect, Flaw};
+use folkmoot_base::units::{GroupId, Money, SourceId};
+
+/// The most members of a group who are likely to act, or to be charged, together: a team.
+const MAX_TEAM_SIZE: u32 = 9;
+
+/// Returns all that is wrong with sanctions, audits and the routes of motions.
+pub fn defects(world: &World) -> Vec<Defect> {
+    let scenario = world.scenario();
+    let mut found = Vec::from_iter(scenario.organisation.audit.and_then(|audit| audit_defect(scenario, audit)));
+    found.extend((0..scenario.sources.len()).filter_map(|at| undecided_motion_defect(scenario, SourceId::at(at))));
+    found.extend(skipped_stage_defects(scenario));
+    let Some(sanctions) = &scenario.organisation.sanctions else { return found };
+    found.extend(idle_sanction_defects(scenario, sanctions));
+    match sanctions.dismiss {
+        Some(Dismissal::AtOnce) if sanctions.on.contains(&Trigger::Accusation) => {
+            let message = "one accuser is enough to have the proposer of a stopped proposal dismissed, without a hearing";
+            let hint =
+                "write `on = [\"discovery\"]`, or let a body decide: `dismiss = { proposed = { body = ..., kind = ... } }`";
+            found.push(Defect::new(Flaw::UnsafeSanction, "sanctions.on", message, hint));
+        }
+        Some(Dismissal::Proposed(source)) => {
+            found.extend(short_suspension_defect(scenario, sanctions, &scenario.sources[source.idx()]));
+            found.extend(own_judges_defect(world, source));
+        }
+        Some(Dismissal::AtOnce) | None => {}
+    }
+    found.extend(StageContext::all(scenario).iter().filter_map(|venue| emptied_window_defect(venue, sanctions)));
+    found
+}
+
+fn audit_defect(scenario: &Scenario, audit: Audit) -> Option<Defect> {
+    let idle = |path: &str, message: &str, hint: &str| Some(Defect::new(Flaw::IdleControl, path, message, hint));
+    if let Some((key, _)) = [("share", audit.share), ("finds", audit.finds)].into_iter().find(|(_, share)| share.num == 0) {
+        return idle(&format!("audit.{key}"), "these audits can never find a theft", &format!("raise `{key}` above 0"));
+    }
+    if audit.every.ticks(scenario.clock) >= scenario.horizon {
+        let run = length(scenario, scenario.horizon.0.into());
+        let message = format!("no audit is ever held: the first is due after {}, and a run lasts {run}", audit.every);
+        return idle("audit.every", &message, "shorten `every`, or lengthen the `horizon`");
+    }
+    let is_sanctioned = scenario
+        .organisation
+        .sanctions
+        .as_ref()
+        .is_some_and(|sanctions| recovers(sanctions) || sanctions.on.contains(&Trigger::Discovery) && takes_seats(sanctions));
+    let stops_payments =
+        scenario.kinds.iter().any(|kind| kind.admission.bars_thieves || kind.instalments.is_some_and(|terms| terms.count > 1));
+    if is_sanctioned || stops_payments || scenario.bodies.iter().any(|body| body.removal.is_some()) {
+        return None;
+    }
+    let message = "no rule acts on what an audit finds: a thief keeps the money and the seat, and may propose again";
+    idle("audit", message, "add `suspend`, `dismiss` or `recover` under `[sanctions]`, or pay in `instalments`")
+}
+
+fn recovers(sanctions: &Sanctions) -> bool {
+    sanctions.recover.is_some_and(|recovery| recovery.share.num > 0)
+}
+
+fn takes_seats(sanctions: &Sanctions) -> bool {
+    sanctions.suspend.is_some() || sanctions.dismiss.is_some()
+}
+
+fn idle_sanction_defects(scenario: &Scenario, sanctions: &Sanctions) -> Vec<Defect> {
+    let is_late = sanctions.recover.is_some_and(|recovery| recovery.takes.ticks(scenario.clock) >= scenario.horizon);
+    let cases = [
+        (
+            !takes_seats(sanctions) && !recovers(sanctions),
+            "sanctions",
+            "these sanctions do nothing: nobody is suspended or dismissed, and no money is recovered",
+            "add `suspend = \"60 days\"`, `dismiss` or `recover`",
+        ),
+        (
+            sanctions.suspend.is_some() && sanctions.dismiss == Some(Dismissal::AtOnce),
+            "sanctions.suspend",
+            "nobody is ever suspended: the accused is dismissed at once",
+            "remove `suspend`, or let a motion decide on the dismissal",
+        ),
+        (
+            is_late && recovers(sanctions),
+            "sanctions.recover.takes",
+            "no money is ever recovered: recovery takes at least as long as a run",
+            "shorten `takes`, or lengthen the `horizon`",
+        ),
+    ];
+    let found = cases.into_iter().filter(|(holds, ..)| *holds);
+    found.map(|(_, path, message, hint)| Defect::new(Flaw::IdleControl, path, message, hint)).collect()
+}
+
+/// A suspension ends in the morning and a verdict takes effect in the evening, so that an equal length is too short.
+fn short_suspension_defect(scenario: &Scenario, sanctions: &Sanctions, source: &Source) -> Option<Defect> {
+    let (suspend, timing) = (sanctions.suspend?, scenario.timing(&scenario.kinds[source.kind.idx()], Money(0), &[source.body]));
+    let verdict = timing.worst.ok().or(timing.best).filter(|verdict| *verdict >= suspend.ticks(scenario.clock))?;
+    let [takes, enough] = [0, 1].map(|more| length(scenario, u64::from(verdict.0) + more));
+    let message =
+        format!("a suspension of {suspend} can end before the verdict, which may take {takes}: the accused is then paid again");
+    Some(Defect::new(Flaw::UnsafeSanction, "sanctions.suspend", message, format!("write `suspend = \"{enough}\"`, or more")))
+}
+
+/// Whether members of a group propose payments.
+fn spends(scenario: &Scenario, group: GroupId) -> bool {
+    let is_inside = scenario.organisation.adversary.as_ref().is_some_and(|adversary| adversary.insiders.0 == group);
+    let mut honest = scenario.paying_sources().filter(|source| source.per_day > 0.0);
+    is_inside || honest.any(|source| scenario.bodies[source.body.idx()].groups.contains(&group))
+}
+
+/// A team that spends money, and whose other members can keep one of them from being dismissed.
+fn own_judges_defect(world: &World, source: SourceId) -> Option<Defect> {
+    let scenario = world.scenario();
+    let shields = |at: &usize| {
+        let group = &scenario.groups[*at];
+        let can_stop =
+            || motion_against(world, source, group.first).control.is_ok_and(|control| control.stop.groups.contains(at));
+        (2..=MAX_TEAM_SIZE).contains(&group.count) && spends(scenario, GroupId::at(*at)) && can_stop()
+    };
+    // Where there is only one group, nobody else could judge.
+    let name = &scenario.groups[(0..scenario.groups.len()).find(shields).filter(|_| scenario.groups.len() > 1)?].name;
+    let message = format!("`{name}` judges its own members: the colleagues of an accused member can prevent the dismissal");
+    let hint = format!("name a `kind` whose route is decided by a body in which `{name}` cannot block");
+    Some(Defect::new(Flaw::UnsafeSanction, "sanctions.dismiss.proposed.kind", message, hint))
+}
+
+/// A stage that silence passes, held by one team whose members can all be charged.
+fn emptied_window_defect(venue: &StageContext, sanctions: &Sanctions) -> Option<Defect> {
+    let (scenario, body) = (venue.scenario, venue.body().filter(|_| venue.is_veto() && takes_seats(sanctions))?);
+    let [id] = body.groups[..] else { return None };
+    let group = &scenario.groups[id.idx()];
+    let proposes = |source: &Source| source.per_day > 0.0 && scenario.bodies[source.body.idx()].groups.contains(&id);
+    let can_be_charged =
+        spends(scenario, id) || sanctions.on.contains(&Trigger::Accusation) && scenario.sources.iter().any(proposes);
+    let guards_money = scenario.paying_sources().any(|source| source.kind == venue.kind());
+    (can_be_charged && guards_money && body.seats(&scenario.groups) <= MAX_TEAM_SIZE).then(|| {
+        let (name, stage) = (&group.name, &venue.stage().name);
+        let message = format!(
+            "`{name}` holds every seat in `{stage}`: if its members are suspended or dismissed, every proposal passes it"
+        );
+        let hint = format!("give a group that proposes nothing seats in `{}`, or require approval instead of silence", body.name);
+        Defect::new(Flaw::UnsafeSanction, venue.rule_path("body"), message, hint)
+    })
+}
+
+/// A motion that is accepted without anybody being asked.
+fn undecided_motion_defect(scenario: &Scenario, id: SourceId) -> Option<Defect> {
+    let source = Some(&scenario.sources[id.idx()]).filter(|source| source.is_motion)?;
+    let kind = &scenario.kinds[source.kind.idx()];
+    let mut step = route::begin(&kind.route, Money(0));
+    while let Step::Enter(stage) | Step::Escalate(stage) = step {
+        if kind.route[stage.idx()].mechanism.asks() != Asks::Nothing {
+            return None;
+        }
+        step = route::advance(&kind.route, stage, Ending::Pass, Money(0), u8::MAX);
+    }
+    let body = scenario.bodies.iter().find(|body| body.removal == Some(id));
+    let path = body.map_or_else(|| "sanctions.dismiss.proposed.kind".to_owned(), |body| body_path(body, "removal.kind"));
+    let message = format!("nobody decides on these motions: they cost nothing, and `{}` asks nobody at that cost", kind.name);
+    let hint = "name a `kind` with a stage that has no `cost_above`, or add such a kind for motions";
+    Some(Defect::new(Flaw::GapOrOverlap, path, message, hint))
+}
+
+/// Stages for larger costs in a kind that only carries motions.
+fn skipped_stage_defects(scenario: &Scenario) -> Vec<Defect> {
+    let mut found = Vec::new();
+    for (idx, kind) in scenario.kinds.iter().enumerate() {
+        let sources = Vec::from_iter(scenario.sources.iter().filter(|source| source.kind.idx() == idx));
+        let ways = ways(&kind.route, Money(0));
+        if sources.is_empty() || sources.iter().any(|source| !source.is_motion) || ways.iter().all(Option::is_none) {
+            continue;
+        }
+        for (at, stage) in kind.route.iter().enumerate().filter(|(at, it)| ways[*at].is_none() && it.guard.cost_above.is_some()) {
+            let message = format!("stage `{}` is never entered: only motions take this route, and they cost nothing", stage.name);
+            let path = format!("decisions.{}.route.{at}.when", kind.name);
+            found.push(Defect::new(Flaw::UnreachableStage, path, message, "remove `when`, or the stage"));
+        }
+    }
+    found
+}
