@@ -114,6 +114,7 @@ fn each_control_shows_in_the_summary_and_in_the_difference_between_rule_sets() {
         ("treasury.income", "{ amount = 700, every = \"30 days\" }", "income of 700"),
         ("cells.clerk.wallet", "{ amount = 800 }", "only from a wallet of 800"),
         ("cells.clerk.limit", "{ amount = 600, every = \"30 days\" }", "600 in each period"),
+        ("sanctions.dismiss", "none", "Nobody is dismissed"),
         ("bodies.board.limit", "{ request = 400 }", "may approve at most 400"),
         ("bodies.board.removal", "{ body = \"board\", kind = \"membership\" }", "a motion to remove"),
         ("decisions.membership.route.hearing.vote.period", "\"9 days\"", "The verdict comes within 9 days"),

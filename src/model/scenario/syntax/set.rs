@@ -37,6 +37,19 @@ pub const SETTINGS: [&str; 16] = [
     "audit",
 ];
 
+/// Controls inside a table that can be absent too, each with the number of words before it in its path.
+const CONTROLS: [(usize, &str); 9] = [
+    (1, "reserve"),
+    (1, "income"),
+    (1, "suspend"),
+    (1, "dismiss"),
+    (1, "recover"),
+    (2, "limit"),
+    (2, "wallet"),
+    (2, "instalments"),
+    (2, "removal"),
+];
+
 /// The word for no such part.
 pub const NONE: &str = "none";
 /// The word for the part as it is.
@@ -104,7 +117,7 @@ impl PathError {
 fn insert_at_path<'t>(table: &mut DeTable<'t>, path: &[PathSegment<'t>], depth: usize, value: Node<'t>) -> Result<(), PathError> {
     let here = &path[depth];
     let is_last = depth + 1 == path.len();
-    let is_part = depth == 0 && SETTINGS.contains(&here.text);
+    let is_part = depth == 0 && SETTINGS.contains(&here.text) || CONTROLS.contains(&(depth, here.text));
     if is_last && is_string_equal(&value, UNCHANGED) && (is_part || table.contains_key(here.text)) {
         return Ok(());
     }
