@@ -146,9 +146,9 @@ impl World<'_> {
             }
         }
         let proposal = self.submit_as_adversary(adversary.source, front, request.cost, request.diverted)?;
-        self.adversary.past_outcomes.n_made += 1;
-        self.adversary.past_outcomes.n_open += 1;
-        for escort in escorts() {
+        // A limit may have rejected it already.
+        let is_open = self.proposals.outcome[proposal.idx()].is_none();
+        for escort in escorts().filter(|_| is_open) {
             if let Escort::Bribe { to, each, on_success } = escort {
                 self.offer_bribes(proposal, to, each, on_success);
             }
@@ -205,6 +205,8 @@ impl World<'_> {
         }
         let number = self.adversary.n_proposals;
         self.adversary.n_proposals += 1;
+        self.adversary.past_outcomes.n_made += u32::from(diverted > Money(0));
+        self.adversary.past_outcomes.n_open += u32::from(diverted > Money(0));
         let draw = |purpose| self.rng.uniform(purpose, source.key, Key::NONE, u64::from(number));
         let merit = if diverted == Money(0) { DECOY_MERIT } else { source.merit.drawn(|| draw(Purpose::Merit)) };
         let idea = Idea {

@@ -52,8 +52,15 @@ impl World<'_> {
         if self.treasury.is_limited() { free.max(budget) } else { Money(u64::MAX) }
     }
 
-    /// Returns the largest cost up to `cost` that the controls on a source allow today.
+    /// Returns the largest cost up to `cost` that the controls on a source allow today. A cost that could not be paid without
+    /// any control stays as it is: a control must not turn it into one that can.
     pub(in crate::world) fn largest_allowed_cost(&self, source: &Source, mut cost: Money) -> Money {
+        let pool = &self.treasury;
+        let wallet = self.scenario.wallet_of(source).map_or(Money(0), |body| pool.wallet_of(body));
+        let budget = source.cell().map_or(Money(0), |cell| pool.budget_of(cell));
+        if pool.is_limited() && cost > (pool.free() + wallet).max(budget) {
+            return cost;
+        }
         if self.scenario.wallet_of(source).is_some() || self.scenario.organisation.treasury.reserve.is_some() {
             cost = cost.min(self.money_within_reach(source));
         }
