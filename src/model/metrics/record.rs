@@ -182,14 +182,19 @@ impl<'s> Record<'s> {
                     self.n_decisions_of[history.kind.idx()] += 1;
                     self.decided_rows.push(proposal.0);
                 }
-                if history.executed()
-                    && self.scenario.sources[world.proposals().source()[proposal.idx()].idx()].pays == Pays::AtOnce
-                {
-                    self.record_completion(proposal, now);
-                }
+                self.record_purchase(world, proposal, now);
             }
+            Event::Released(proposal, _) => self.record_purchase(world, proposal, now),
             Event::Completed(proposal, _) => self.record_completion(proposal, now),
             _ => {}
+        }
+    }
+
+    /// A purchase is delivered on the day on which its last instalment is paid.
+    fn record_purchase(&mut self, world: &World, proposal: ProposalId, now: Tick) {
+        let (table, at) = (world.proposals(), proposal.idx());
+        if self.scenario.sources[table.source()[at].idx()].pays == Pays::AtOnce && table.completed()[at] == now {
+            self.record_completion(proposal, now);
         }
     }
 

@@ -72,7 +72,7 @@ columns! {
         outcome: Option<Outcome>,
         /// When it left its route; [`Tick::NEVER`] while it is open.
         decided: Tick,
-        /// When the work on it was done; [`Tick::NEVER`] before.
+        /// When the work on it was done, or a purchase was paid in full; [`Tick::NEVER`] before.
         completed: Tick,
         /// Where it stands while it is open; afterwards another may have the place.
         slot: Slot,

@@ -104,7 +104,10 @@ impl World<'_> {
                 let work = honest.major() / self.scenario.cells[cell.idx()].day_rate;
                 self.teams[cell.idx()].release_work(proposal, work, (part, count));
             }
-            None => self.treasury.spend(honest),
+            None => {
+                self.treasury.spend(honest);
+                self.proposals.completed[proposal.idx()] = if part + 1 == count { self.now } else { Tick::NEVER };
+            }
         }
     }
 
