@@ -56,11 +56,12 @@ impl World<'_> {
 
     /// Members of a body may act again if this is so of them.
     fn let_members_act_again(&mut self, slot: Slot, body: Option<BodyId>, is_so: impl Fn(Flags, StageAction) -> bool) {
-        let World { states, seats, parties, finished_reads, cases, .. } = self;
+        let World { states, seats, parties, finished_reads, cases, removals, .. } = self;
         let Readers { marks, act, .. } = &mut states[slot.idx()].readers;
+        let is_excluded = |party| cases.is_suspended(party) || body.is_some_and(|body| removals.is_removed(party, body));
         for run in body.into_iter().flat_map(|body| seats.runs(body)) {
             for p in run.parties().filter(|p| parties.active[*p]) {
-                if is_so(marks[p], act[p]) && !cases.is_suspended(PartyId::at(p)) {
+                if is_so(marks[p], act[p]) && !is_excluded(PartyId::at(p)) {
                     marks[p].set(Flags::MAY_ACT);
                     finished_reads.push((PartyId::at(p), slot));
                 }

@@ -113,6 +113,7 @@ impl<'s> SideBySide<'s> {
         let lineage = Lineage::of(source.key, arrival_number);
         let proposer = world.seats.members(source.body).next().expect("the core has members");
         let idea = Idea {
+            motion: None,
             source: *plans,
             lineage,
             arrival_number,

@@ -83,7 +83,9 @@ impl World<'_> {
 
     /// Returns whether a later election, or the end of a suspension, could fill an empty seat of the body.
     fn can_refill_seat(&self, body: BodyId) -> bool {
-        let is_candidate = |(party, seat): (PartyId, u32)| self.parties.active[party.idx()] && !self.seats.is_held(body, seat);
+        let is_candidate = |(party, seat): (PartyId, u32)| {
+            self.parties.active[party.idx()] && !self.seats.is_held(body, seat) && !self.removals.is_removed(party, body)
+        };
         let is_suspended = self.suspended_members().any(|party| self.seats.seat_of(body, party).is_some());
         is_suspended || self.scenario.bodies[body.idx()].elected.is_some() && self.seats.chairs(body).zip(0..).any(is_candidate)
     }

@@ -199,13 +199,16 @@ impl World<'_> {
                 self.dismiss(accused);
             } else if let Some(length) = sanctions.suspend {
                 self.cases.open[at].suspended_until = Some(self.now + length.ticks(self.scenario.clock));
-                self.withdraw_from_open_stages(accused, None);
+                self.withdraw_from_open_stages(accused, |_| true);
                 self.events.push(Event::Suspended(accused));
             }
         }
         if let Some(Dismissal::Proposed(source)) = sanctions.dismiss {
             for at in n_before..self.cases.open.len() {
                 let accused = self.cases.open[at].accused;
+                self.withdraw_from_open_stages(accused, |state| {
+                    matches!(state.motion, Some(Motion { subject: Subject::Dismissal(_), .. }))
+                });
                 self.cases.open[at].motion =
                     self.submit_motion(source, self.motion_against(accused, Subject::Dismissal(accused)));
             }

@@ -84,8 +84,7 @@ impl<'s> World<'s> {
         let served = self.elected_seats.consecutive_terms[body.idx()][seat];
         let is_ex_officio = self.scenario.bodies[body.idx()].ex_officio.contains(&self.parties.group[party.idx()]);
         let is_barred = self.elected_seats.is_barred[body.idx()][seat] || is_ex_officio;
-        let is_barred =
-            is_barred || self.cases.is_suspended(party) || self.removals.removed_from(body).any(|other| other == party);
+        let is_barred = is_barred || self.cases.is_suspended(party) || self.removals.is_removed(party, body);
         self.parties.active[party.idx()] && !is_barred && elected.may_stand(served)
     }
 
@@ -95,7 +94,7 @@ impl<'s> World<'s> {
         let is_elected = self.elected_seats.offices[body.idx()].iter().any(|office| office.holder == Some(party));
         let is_chosen = rules.elected.is_none() || is_elected || rules.ex_officio.contains(&self.parties.group[party.idx()]);
         let is_member = self.parties.active[party.idx()] && self.seats.seat_of(body, party).is_some();
-        is_member && is_chosen && self.removals.removed_from(body).all(|other| other != party)
+        is_member && is_chosen && !self.removals.is_removed(party, body)
     }
 
     /// The lots that break ties in today's election of a body.
@@ -155,7 +154,7 @@ impl<'s> World<'s> {
         let Some(elected) = elected else { return };
         for office in &mut offices[body.idx()] {
             match office.holder {
-                Some(party) if parties.active[party.idx()] && removals.removed_from(body).all(|other| other != party) => {
+                Some(party) if parties.active[party.idx()] && !removals.is_removed(party, body) => {
                     seats.set_held(body, party, true)
                 }
                 Some(_) => office.vacate(elected, *now),

@@ -246,7 +246,7 @@ impl World<'_> {
         self.exits.n_exited += 1;
         let contagious = if reason == Reason::Dismissed { Money(0) } else { self.paid_in_by(party) };
         self.sentiment.note_departure(party, contagious.0 as f64 / self.treasury.paid_in().0.max(1) as f64);
-        self.withdraw_from_open_stages(party, None);
+        self.withdraw_from_open_stages(party, |_| true);
         self.incumbents.withdraw_everywhere(party);
         self.parties.protests[party.idx()] = false;
         self.events.push(Event::Left(party, reason, paid));

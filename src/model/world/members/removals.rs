@@ -18,6 +18,10 @@ pub(in crate::world) struct Removals {
 reusable!(Removals: exposed_today, pending, removed);
 
 impl Removals {
+    pub fn is_removed(&self, party: PartyId, body: BodyId) -> bool {
+        self.removed.contains(&(party, body))
+    }
+
     /// Returns the members who may never hold a seat in a body again.
     pub fn removed_from(&self, body: BodyId) -> impl Iterator<Item = PartyId> + '_ {
         self.removed.iter().filter(move |(_, from)| *from == body).map(|(party, _)| *party)
@@ -54,7 +58,7 @@ impl World<'_> {
             if self.proposals.outcome[motion.idx()] == Some(Outcome::Executed) && self.parties.active[party.idx()] {
                 self.removals.removed.push((party, body));
                 self.events.push(Event::Removed(party, body));
-                self.withdraw_from_open_stages(party, Some(body));
+                self.withdraw_from_open_stages(party, |state| state.audience == Some(body));
                 self.update_seats(self.now + Ticks(1));
             }
         }

@@ -1,7 +1,7 @@
 //! Applies a change in who holds which seat, and hands open proposals over when a sole decider leaves office.
 
 use crate::world::World;
-use crate::world::decisions::slot::Slot;
+use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
 use folkmoot_base::units::{BodyId, PartyId, Tick};
 
 impl World<'_> {
@@ -19,12 +19,12 @@ impl World<'_> {
         self.hand_over_proposals(morning);
     }
 
-    /// Open stages no longer wait for a party: those of one body, or all. Ballots that it has cast stay.
-    pub(in crate::world) fn withdraw_from_open_stages(&mut self, party: PartyId, body: Option<BodyId>) {
+    /// Open stages no longer wait for a party: those of the proposals of which this is true. Ballots that it has cast stay.
+    pub(in crate::world) fn withdraw_from_open_stages(&mut self, party: PartyId, applies: impl Fn(&ProposalState) -> bool) {
         let World { open_proposals, states, reading_queue, parties, .. } = self;
         for slot in open_proposals.open() {
             let state = &mut states[slot.idx()];
-            if body.is_none_or(|body| state.audience == Some(body)) {
+            if applies(state) {
                 state.readers.clear_away(reading_queue, party, *slot);
                 let run = state.stage_state.run_of[parties.group[party.idx()].idx()];
                 state.stage_state.touched |= state.stage_state.live && state.give_up(party.idx(), run);
