@@ -74,7 +74,11 @@ pub const METRICS: &[Metric] = &[
         better: Better::Down,
         is_headline: true,
         definition: "Money stolen, as a share of all money paid in.",
-        value: Value::SoFar(|r| share_of(r.society.pool.diverted().major(), r.society.pool.paid_in().major())),
+        // Recovered money can be stolen a second time.
+        value: Value::SoFar(|r| {
+            let pool = &r.society.pool;
+            share_of(pool.diverted().min(pool.paid_in()).major(), pool.paid_in().major())
+        }),
         ..METRIC_DEFAULTS
     },
     Metric {

@@ -85,7 +85,8 @@ impl World<'_> {
         let alarm = self.scenario.value.alarm.0.max(1.0);
         let draws = folkmoot_base::math::sqrt(stakes / law.materiality.value()).max(1.0) * (1.0 + (alarm - 1.0) * distrust);
         let shrinkage = (1.0 - law.materiality.value()) / (1.0 - stakes.min(MAX_STRAINING_STAKES));
-        let strain = if shrinkage > 1.0 { law.prudence.0 * folkmoot_base::math::ln(shrinkage) } else { 0.0 };
+        let is_straining = shrinkage > 1.0 && cost > Money(0);
+        let strain = if is_straining { law.prudence.0 * folkmoot_base::math::ln(shrinkage) } else { 0.0 };
         InitialScrutiny { stakes, need: 1.0 / draws, doubt: 1.0 - (1.0 - law.suspicion.value()) * (1.0 - distrust), strain }
     }
 

@@ -22,6 +22,8 @@ impl World<'_> {
     pub(in crate::world) fn admit_or_enqueue(&mut self, proposal: ProposalId) {
         if let Some(control) = self.exceeded_request_limit(self.source_of(proposal), self.proposals.cost[proposal.idx()]) {
             self.events.push(Event::OverLimit(proposal, control));
+            // The limit overrules its proposers: they have decided nothing for themselves.
+            self.proposals.local[proposal.idx()] = false;
             self.finalize_proposal(proposal, Outcome::Rejected);
         } else if !self.try_admit_proposal(proposal) {
             self.admission_queue.waiting.push(proposal);
