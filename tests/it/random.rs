@@ -2,6 +2,8 @@
 //!
 //! Scenario `n` is the same text on every machine: its choices are uniform numbers at the address (`random scenario`, `n`).
 
+mod controls;
+
 use crate::determinism::shipped;
 use folkmoot::attack::MOVES;
 use folkmoot::dice::{Dice, Key, Purpose};
@@ -82,7 +84,18 @@ struct Cast {
     own_cell: (u32, bool),
 }
 
+/// Three in four scenarios have controls, which are drawn apart from the rest.
 pub fn scenario(number: u64) -> String {
+    let (text, cast) = organisation(number);
+    if number.is_multiple_of(4) { text } else { controls::add(&mut Choices::of("random controls", number), text, &cast) }
+}
+
+/// The scenario without limits, sanctions, audits and instalments.
+pub fn scenario_without_controls(number: u64) -> String {
+    organisation(number).0
+}
+
+fn organisation(number: u64) -> (String, Cast) {
     let mut choices = Choices::of("random scenario", number);
     let c = &mut choices;
     let mut text = opening(c);
@@ -98,7 +111,7 @@ pub fn scenario(number: u64) -> String {
         .expect("strings do not fail");
     exit(c, &mut text);
     adversary(c, &mut text, &cast);
-    text
+    (text, cast)
 }
 
 fn opening(c: &mut Choices) -> String {
@@ -622,20 +635,24 @@ fn adversary(c: &mut Choices, text: &mut String, cast: &Cast) {
     *text += &c.maybe(0.5, |c| format!("drained_above = {}", c.pick(&["0", "0.1", "1"])));
 }
 
-/// Runs the first replicate to its horizon and looks at every metric; an error says what is wrong. A twin that reports every day and
-/// has no observer must have the same events and course.
+/// Runs the first replicate to its horizon and looks at every metric; an error says what is wrong. A twin that reports every day,
+/// has no observer and reuses the buffers of another run must have the same events and course.
 fn run(text: &str) -> Result<(), String> {
     let scenario = Scenario::parse("random", text).map_err(|problems| problems.render(false))?;
     let mut sim = Simulation::new(&scenario, 0);
     let mut record = Record::new(&scenario);
     let sets = [("report_every", "1 day"), ("warm_up", "0 days")].map(|(path, value)| (path.to_owned(), value.to_owned()));
     let (daily, _) = Scenario::parse_with("random", text, &sets).map_err(|problems| problems.render(false))?;
-    let mut twin = Simulation::new(&daily, 0);
+    let mut twin = Simulation::new(&daily, 1);
+    while twin.step() {}
+    twin.reset(0);
+    let mut watch = controls::SanctionWatch::default();
     let course = |sim: &Simulation| sim.world().course().map(f64::to_bits);
     while sim.step() && twin.step() {
         record.observe(sim.world(), sim.events());
+        watch.check(sim.world(), sim.events())?;
         if sim.events() != twin.events() || course(&sim) != course(&twin) {
-            return Err(format!("reporting changes tick {}", sim.world().now().0));
+            return Err(format!("reporting, or the run before, changes tick {}", sim.world().now().0));
         }
     }
     for metric in Columns::of(&scenario).all() {
