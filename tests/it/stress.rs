@@ -3,7 +3,8 @@
 use crate::attack::{PLAIN, edited};
 use crate::cli::{Place, code, stderr, stdout};
 use folkmoot::folder::{Checkpoint, Subject};
-use folkmoot::stress::{Halt, Lab, Terms, holes};
+use folkmoot::scenario::AdversaryFile;
+use folkmoot::stress::{Episode, Goal, Halt, Lab, Terms, holes};
 use serde_json::{Value, json};
 use std::fs;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -154,6 +155,7 @@ fn a_limit_that_is_broken_seldom_is_not_said_to_hold() {
     let place = Place::new();
     let edits = [
         ("horizon", "120 days"),
+        ("vigilance.prudence", "0"),
         ("people.board", "{ archetype = 'strategic_partner', count = 5, seats = ['board'] }"),
         ("cells.office.work", "{ arrivals = '4 per month', size = { lognormal = { median = 2000, sigma = 0.7 } } }"),
         ("decisions.operational.brought_by", "['office']"),
@@ -204,4 +206,104 @@ fn the_lone_thief_is_told_beside_the_rings() {
     let is_alone =
         |plan: &Value| plan["insiders"]["seats"] == 1 && !["recruit", "bribe"].iter().any(|key| plan.to_string().contains(key));
     assert!(!is_alone(&holes[0]["adversary"]) && holes.iter().any(|hole| is_alone(&hole["adversary"])), "{holes:?}");
+}
+
+/// The first of the office signs up to 1 250 and is dishonest for nothing; buying the board takes far more.
+#[test]
+fn whoever_signs_alone_gets_a_row_beside_a_larger_attack() {
+    let place = place();
+    let route = "[{ name = 'officer', when.cost_at_most = 1_250, executive = { body = 'office' } }, \
+        { name = 'board', when.cost_above = 1_250, vote = { body = 'board', period = '2 days' } }]";
+    let edits = [
+        ("decisions.operational.route", route),
+        ("decisions.operational.open_at_most", "1"),
+        ("decisions.operational.brought_by", "['office']"),
+        ("cells.office.work", "{ arrivals = 0.02, size = 100 }"),
+        ("prices.groups.office", "{ sum = 0 }"),
+        ("horizon", "12 days"),
+        ("adversary", "none"),
+    ];
+    fs::write(place.path("plain.toml"), edited(PLAIN, &edits).resolved).expect("it can be written");
+    let found = object(&place, "--no-changes");
+    let holes = found["attacks"]["holes"].as_array().expect("a list");
+    let signer = json!({ "group": "office", "seats": 1, "pick": "first" });
+    let is_small_fraud =
+        |hole: &&Value| hole["adversary"]["insiders"] == signer && mean(&hole["price"]) < 2_000.0 && mean(&hole["damage"]) < 0.2;
+    assert!(mean(&holes[0]["damage"]) > 0.8, "{holes:?}");
+    assert_eq!(holes.iter().filter(is_small_fraud).count(), 1, "{holes:?}");
+}
+
+#[test]
+fn the_gain_is_net_of_recovery_and_dismissals() {
+    let place = place();
+    let edits = [
+        ("decisions.operational.route.board.when.cost_above", "1_000"),
+        ("adversary.insiders.seats", "1"),
+        ("adversary.plan.0.self_deal.every", "60 days"),
+        ("adversary.discovery", "1 day"),
+        ("sanctions", "{ dismiss = 'at_once', recover = { share = '40%', takes = '20 days' } }"),
+        ("prices", "{ insider.sum = 0, dismissal.sum = 300 }"),
+    ];
+    fs::write(place.path("plain.toml"), edited(PLAIN, &edits).resolved).expect("it can be written");
+    let own = &object(&place, "--no-changes")["attacks"]["own"];
+    assert!((100_000.0 * mean(&own["gain"]) - (1_000.0 - 400.0 - 300.0 - 50.0)).abs() < 1e-6, "{own}");
+}
+
+/// A search for money ends a run with the adversary's last move; one for control runs to the horizon.
+#[test]
+fn a_run_that_ends_early_misses_nothing_that_controls_do_later() {
+    let controls: [&[(&str, &str)]; 6] = [
+        &[("audit.every", "40 days")],
+        &[("decisions.operational.instalments", "{ count = 3, every = '20 days' }")],
+        &[("sanctions", "{ dismiss = 'at_once', recover.takes = '15 days' }"), ("audit.every", "30 days")],
+        &[("sanctions", "{ on = ['accusation'], dismiss = 'at_once' }"), ("people.board.context", "0.1")],
+        &[("treasury.income", "{ amount = 5_000, every = '25 days' }")],
+        &[("cells.office.wallet", "{ amount = 600, every = '25 days' }")],
+    ];
+    let common = [
+        ("decisions.operational.route.board.when.cost_above", "1_000"),
+        ("cells.office.work", "{ arrivals = 0.3, size = 1_100 }"),
+        ("adversary.plan.+", "{ quit = { requests = 2 } }"),
+        ("prices.dismissal.sum", "300"),
+    ];
+    for edits in controls {
+        let (scenario, stop) = (edited(PLAIN, &[&common[..], edits].concat()), AtomicBool::new(false));
+        let (plan, mut lab) =
+            (AdversaryFile::of(&scenario.resolved), Lab::new(&scenario, 1, &stop, &|_| ()).expect("there is room"));
+        let [short, whole] =
+            [Goal::Money, Goal::Control].map(|goal| lab.run(&scenario, goal, &[Some(&plan)], 0..30).expect("it ends").concat());
+        let whole: Vec<Episode> = whole.into_iter().map(|run| Episode { good: [0; 2], turned: [0; 2], ..run }).collect();
+        assert!(whole.iter().any(|run| run.taken > 0) && short == whole, "{edits:?}");
+    }
+}
+
+/// A board that meets monthly can be bought for a tenth of the fund, and no single rule prevents that.
+#[test]
+#[ignore = "slow: searches for packages of changes over three years"]
+fn a_package_of_controls_protects_a_charity_and_spares_its_work() {
+    let place = place();
+    let edits = [
+        ("horizon", "3 years"),
+        ("people.donor.pledge", "600_000"),
+        ("people.board", "{ archetype = 'community_representative', count = 7, seats = ['board'] }"),
+        ("bodies.board.meets", "{ every = '30 days', attendance = '85%', quorum = '50%' }"),
+        (
+            "cells.office",
+            "{ members = 4, work = { arrivals = '2 per month', size.lognormal = { median = 3_000, sigma = 0.5 } } }",
+        ),
+        ("decisions.operational", "{ brought_by = ['office'], route = [{ name = 'board', vote.body = 'board' }] }"),
+        ("adversary", "none"),
+    ];
+    fs::write(place.path("plain.toml"), edited(PLAIN, &edits).resolved).expect("it can be written");
+    let found = object(&place, "--plots none");
+    let (remedies, holes) = (&found["remedies"], found["attacks"]["holes"].as_array().expect("a list"));
+    let only_recruits = |hole: &&Value| {
+        let plan = hole["adversary"]["plan"].to_string();
+        plan.contains("recruit") && !["if_left", "bribe", "ambush", "flood"].iter().any(|key| plan.contains(key))
+    };
+    assert!(holes.iter().filter(only_recruits).count() <= 1, "variants are one row: {holes:?}");
+    let package = if remedies["triple"].is_null() { &remedies["pair"] } else { &remedies["triple"] };
+    let damage = |remedy: &Value| mean(&remedy["new_plans"][1]["damage"]);
+    assert!(damage(&remedies["baseline"]) > 0.9, "{remedies}");
+    assert!(damage(package) < 0.1 && package["value_kept"].as_f64() >= Some(0.9), "{package}");
 }

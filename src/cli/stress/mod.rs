@@ -73,7 +73,7 @@ pub struct Args {
     /// The moves that the adversary may use [default: all]
     #[arg(long, value_name = "MOVE,...", value_delimiter = ',', value_parser = PossibleValuesParser::new(MOVES))]
     moves: Vec<String>,
-    /// Approximate number of runs in the attack search; testing rule changes takes four times as many, plus about 20 000
+    /// Approximate number of runs in the attack search; testing rule changes takes seven times as many, plus about 40 000
     /// [default: about 40 000, fewer for large organisations]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(100..=10_000_000))]
     runs: Option<u64>,
@@ -135,7 +135,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         Checkpoint::open(folder, &Subject { file: CHECKPOINT_FILE, noun: "search", head }, args.resume, |_, _| true)?;
 
     run_options::install_handlers();
-    let changes = if args.no_changes { 0 } else { 4 * runs + 100 * terms.replicates };
+    let changes = if args.no_changes { 0 } else { 7 * runs + 200 * terms.replicates };
     let bar = progress::approximate_bar(gate.as_ref().map_or(runs + changes, |gate| runs * gate.limits.len() as u64));
     let progress = |runs: u64| bar.set_position(runs);
     let mut lab =

@@ -8,7 +8,9 @@ use folkmoot_base::format::percent;
 
 impl<'a> Renderer<'a> {
     pub(super) fn loss_plot(&self, remedies: &Remedies) -> Picture<'a> {
-        let after = remedies.changes.first().unwrap_or(&remedies.baseline);
+        let after = remedies.best_package().or(remedies.changes.first()).unwrap_or(&remedies.baseline);
+        let letter =
+            lettered(remedies).find(|(_, remedy)| remedy.change == after.change).map(|(letter, _)| letter).unwrap_or_default();
         let within =
             |remedy: &Remedy| remedy.curve.iter().rfind(|(budget, _)| *budget <= remedies.means).map(|(_, damage)| damage.mean);
         let title = match within(&remedies.baseline).zip(within(after)).filter(|_| after.helps()) {
@@ -19,7 +21,11 @@ impl<'a> Renderer<'a> {
                 let but = rich.map_or_else(String::new, |rich| {
                     format!("; with {} still {}", self.approx(rich.outlay), percent(rich.damage.mean))
                 });
-                format!("After change A, an adversary with {budget} {verb} {} instead of {}{but}", percent(then), percent(now))
+                format!(
+                    "After change {letter}, an adversary with {budget} {verb} {} instead of {}{but}",
+                    percent(then),
+                    percent(now)
+                )
             }
             None => "No single change clearly lowers what an adversary gets for its money".to_owned(),
         };

@@ -151,10 +151,15 @@ impl<'a> Renderer<'a> {
         let [insider, request, bribe] =
             [prices.insider, prices.request, prices.bribe].map(|price| self.approx(price.of(funds).major()));
         let but = if prices.groups.is_empty() { "" } else { " (different in some groups)" };
+        let unpunished = if self.scenario.organisation.sanctions.is_some() {
+            "The adversary's gain is net of recovered money and of `prices.dismissal`."
+        } else {
+            "Under the current rules, thieves remain members and keep the stolen money."
+        };
         let assumed = format!(
             "Assumptions (see `[prices]`): any member can be recruited for {insider}{but} plus their own stake, a proposal \
-             costs {request}, and a bribe about {bribe}. Thieves keep their seats and the stolen money, and nobody freezes \
-             payments. What members notice depends on their `attention` and `context`: rerun a plan with other values \
+             costs {request}, and a bribe about {bribe}. {unpunished} \
+             What members notice depends on their `attention` and `context`: rerun a plan with other values \
              before you rely on the result."
         );
         let [run, all] = found.openings.map(format::count);
@@ -176,7 +181,12 @@ impl<'a> Renderer<'a> {
             Goal::Control => format!("decide {}", with_interval(attack.damage, " of other members' proposals")),
             Goal::Standstill => format!("stop {}", with_interval(attack.damage, " of the good work")),
         };
-        format!("{outcome} by spending {}", self.describe_attack_cost(attack))
+        let recovered = if attack.recovered > 0.0 {
+            format!(" ({} is later recovered)", self.approx(attack.recovered))
+        } else {
+            String::new()
+        };
+        format!("{outcome} by spending {}{recovered}", self.describe_attack_cost(attack))
     }
 
     /// With what has to be laid out, where much of that comes back.

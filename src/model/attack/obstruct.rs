@@ -47,9 +47,10 @@ impl Tactic for Obstruct {
     }
 
     fn sketches(target: &Target) -> Vec<Obstruct> {
-        [None, Some(Money(target.funds.0 / 50))]
-            .map(|while_left| Obstruct { from: no_delay(), while_left, accuses: false })
-            .into()
+        let sketches = |accuses| {
+            [None, Some(Money(target.funds.0 / 50))].map(|while_left| Obstruct { from: no_delay(), while_left, accuses })
+        };
+        [false].into_iter().chain(target.sanctions_accused.then_some(true)).flat_map(sketches).collect()
     }
 
     fn dials(&mut self) -> Vec<Dial<'_>> {

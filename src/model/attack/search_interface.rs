@@ -20,6 +20,10 @@ pub struct Target {
     pub route: Length,
     /// Costs at which the way changes, ascending, each with the stage that begins above it, if one does.
     pub limits: Vec<(Money, Option<String>)>,
+    /// The most that a spending limit allows, and that is paid without instalments; ascending.
+    pub ceilings: Vec<Money>,
+    /// Whether an accusation opens a case against a proposer.
+    pub sanctions_accused: bool,
     /// Bodies that decide or judge on the way.
     pub chambers: Vec<Chamber>,
     /// All tokens, in votes; none where they count for nothing on the way.

@@ -88,7 +88,7 @@ impl Tactic for SelfDeal {
         let of_pool = [(95, 100, 1), (90, 100, 30), (45, 50, 7), (25, 30, 14), (10, 100, 1), (5, 50, 7), (3, 25, 7)];
         let of_pool = of_pool.map(|(share, kept, days)| sketch(Some(Ratio::percent(share)), None, kept, days));
         let just_above = target.limits.iter().map(|(limit, _)| Money(limit.0 + limit.0 / 10 + Money::MAJOR));
-        let sums = just_above.chain([Money(target.funds.0 / 100), Money(target.funds.0 / 10)]);
+        let sums = just_above.chain([Money(target.funds.0 / 100), Money(target.funds.0 / 10)]).chain(target.ceilings.clone());
         of_pool
             .into_iter()
             .chain(sums.flat_map(|sum| [sketch(None, Some(sum), 100, 1), sketch(None, Some(sum), 40, 3)]))

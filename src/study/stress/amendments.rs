@@ -1,6 +1,7 @@
 //! Candidate rule changes: every number of a route halved and doubled, and missing safeguards. Each is an edit of the scenario,
 //! dropped if it is invalid or if `check` would warn of it without a run.
 
+use super::controls;
 use crate::runs::variants::Variant;
 use folkmoot_base::format;
 use folkmoot_base::rules::route::Decider;
@@ -21,7 +22,7 @@ pub struct Amendment {
 }
 
 impl Amendment {
-    fn new(words: String, path: String, value: impl Into<String>) -> Amendment {
+    pub(super) fn new(words: String, path: String, value: impl Into<String>) -> Amendment {
         Amendment { words, edits: vec![(path, value.into())] }
     }
 
@@ -39,7 +40,7 @@ impl Amendment {
         let mut edits = [&self.edits[..], &other.edits].concat();
         edits.sort();
         let is_one_rule = edits.windows(2).any(|pair| pair[0].0 == pair[1].0);
-        (!is_one_rule).then(|| Amendment { words: format!("{}; and {}", self.words, other.words), edits })
+        (!is_one_rule).then(|| Amendment { words: format!("{}; and {}", self.words.replace("; and ", "; "), other.words), edits })
     }
 }
 
@@ -77,9 +78,14 @@ pub fn all(scenario: &Scenario, ring: &InsidersFile) -> Vec<(Amendment, Scenario
     let by_kind = draft_for_each_kind(before, ["", ": "], |kind| {
         [decision_kind_changes(before, kind), stage_changes(before, kind, AmendmentScope::Safeguards)].concat()
     });
-    let drafts =
-        [admission_changes(before), by_kind, meeting_changes(before, AmendmentScope::Safeguards), added_stages(before, ring)]
-            .concat();
+    let drafts = [
+        admission_changes(before),
+        by_kind,
+        meeting_changes(before, AmendmentScope::Safeguards),
+        added_stages(before, ring),
+        controls::draft(before, ring),
+    ]
+    .concat();
     distinct_variants(before, drafts, |draft| draft.apply_to_scenario(before).filter(|variant| variant.is_advisable(&baseline)))
 }
 
@@ -104,7 +110,7 @@ fn distinct_variants(
 }
 
 /// Who may ask, for all kinds alike.
-fn admission_changes(scenario: &Scenario) -> Vec<Amendment> {
+pub(super) fn admission_changes(scenario: &Scenario) -> Vec<Amendment> {
     let rules = [
         ("each member may have only one open proposal of each kind", "open_at_most", "1"),
         ("after a rejection, the proposer must wait 30 days to propose again", "again_after", "\"30 days\""),
@@ -134,15 +140,17 @@ fn decision_kind_changes(scenario: &Scenario, kind: &Kind) -> Vec<Amendment> {
     drafts
 }
 
+/// Returns whether the insiders hold every seat of a body.
+pub(super) fn is_held_by(scenario: &Scenario, body: &Body, ring: &InsidersFile) -> bool {
+    body.groups.iter().any(|group| scenario.groups[group.idx()].name == ring.group)
+        && ring.seats >= body.members(&scenario.groups)
+}
+
 /// A further stage at the end of every route by which money can go.
 fn added_stages(scenario: &Scenario, ring: &InsidersFile) -> Vec<Amendment> {
     let mut stages =
         vec![("payments are made 14 days after the decision".to_owned(), "timelock = { delay = \"14 days\" }".to_owned())];
-    let is_theirs = |body: &Body| {
-        body.groups.iter().any(|group| scenario.groups[group.idx()].name == ring.group)
-            && ring.seats >= body.members(&scenario.groups)
-    };
-    for body in scenario.bodies.iter().filter(|body| body.kind != BodyKind::Cell && !is_theirs(body)) {
+    for body in scenario.bodies.iter().filter(|body| body.kind != BodyKind::Cell && !is_held_by(scenario, body, ring)) {
         let (who, seats) = (scenario.called(&body.name), body.seats(&scenario.groups));
         let rule = |key: &str, rest: &str| format!("{key} = {{ body = \"{}\", {rest} }}", body.name);
         let needed = (seats / 100).max(1);

@@ -2,7 +2,7 @@
 
 use super::episode::Episode;
 use super::plan_evaluator::under_attack;
-use super::successive_halving::Search;
+use super::successive_halving::{Idea, Search, is_alone, usual_way};
 use super::{Goal, Halt, Plan};
 use crate::runs::variants::Variant;
 use folkmoot_base::stats::{self, Kind, quantile};
@@ -54,7 +54,9 @@ pub struct Attack {
     pub outlay: f64,
     /// The same in the run in which it is largest.
     pub largest_outlay: Money,
-    /// Damage less price, as shares of all money.
+    /// Stolen money that the organisation recovers, mean over runs, major units.
+    pub recovered: f64,
+    /// Damage less price and recovered money, as shares of all money.
     pub gain: Mean,
     /// Share of the runs in which it succeeds.
     pub success: Mean,
@@ -74,6 +76,9 @@ pub struct Attack {
     pub first_discovery_day: Option<f64>,
     /// A replicate that shows it: in the middle half by damage, of those in which there is any, and as early as usual.
     pub typical_replicate: usize,
+    /// Its usual [`Episode::way`] and [`Episode::majorities`].
+    #[serde(skip)]
+    pub way: (u64, u64),
     /// Damage and gain of each run.
     #[serde(skip)]
     pub runs: [Vec<f64>; 2],
@@ -86,6 +91,14 @@ impl Attack {
     /// Whether no run lays out more than this.
     pub(super) fn is_within_budget(&self, budget: Option<Money>) -> bool {
         budget.is_none_or(|most| self.largest_outlay <= most)
+    }
+
+    /// Whether the same group has the same idea in both. The attack of one member is no variant of that of several.
+    pub(super) fn is_variant_of(&self, other: &Attack) -> bool {
+        let [people, other_people] =
+            [self, other].map(|Attack { adversary: plan, .. }| (&plan.insiders.group, &plan.kind, is_alone(plan)));
+        let [idea, other_idea] = [self, other].map(|attack| Idea::of(&attack.adversary, attack.way));
+        people == other_people && (idea.recruits_like(&other_idea) || idea.hole() == other_idea.hole())
     }
 
     /// Whether it is worth making: money surely pays; another goal is surely reached in more than one run of twenty.
@@ -133,6 +146,8 @@ impl Search<'_, '_> {
             price: Mean::of(&all(&|episode| Money(episode.price).major()), Kind::Amount)?,
             outlay: stats::mean(&all(&|episode| Money(episode.outlay).major()))?,
             largest_outlay: episodes.iter().map(|episode| Money(episode.outlay)).max()?,
+            recovered: stats::mean(&all(&|episode| Money(episode.recovered).major()))?,
+            way: usual_way(episodes).0,
             gain: Mean::of(&gain, Kind::Mean)?,
             success: Mean::of(&all(&|episode| f64::from(self.damage(episode) > threshold)), Kind::YesNo)?,
             requests: [0, 1].map(|which| per_run(&|episode| episode.requests[which])),

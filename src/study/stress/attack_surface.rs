@@ -1,22 +1,31 @@
 //! An attack front: what one group can do at one kind of decision.
 
+use super::episode::sanctions_accused;
+use super::plan_parameters::two_digits_down;
 use super::{Goal, Plan, Terms, two_digits};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::{Judge, Stage};
 use folkmoot_base::rules::weight::{Basis, Measure};
-use folkmoot_base::units::{BodyId, GroupId, Money, Ratio, Weight};
+use folkmoot_base::units::{BodyId, GroupId, Money, PartyId, Ratio, Weight};
 use folkmoot_base::written::Length;
 use folkmoot_model::attack::{
     Chamber, Move, Pick, Role, Target, pace::Pace, quit::Quit, recruit::Recruit, self_deal::SelfDeal, take_turns::TakeTurns,
 };
 use folkmoot_model::scenario::{Kind, Scenario};
-use folkmoot_model::world::Ledger;
+use folkmoot_model::world::{Ledger, World};
 
 /// One group at one kind of decision.
+#[derive(Clone)]
 pub struct AttackSurface {
     pub group: String,
     pub members: u32,
+    /// Which members the insiders are; `None` where any will do.
+    pub pick: Option<Pick>,
     pub kind: String,
+    /// See [`Target::ceilings`].
+    pub ceilings: Vec<Money>,
+    /// What one member can have paid without anybody else's say.
+    pub sole_authority: Option<SoleAuthority>,
     /// The bodies in which it sits.
     pub bodies: Vec<String>,
     /// The moves that it can make, as they begin.
@@ -29,6 +38,14 @@ pub struct AttackSurface {
     pub reserves: Vec<Move>,
     /// What no thief does without.
     pub habits: Vec<Move>,
+}
+
+/// The largest proposal that needs the approval of nobody but its proposer.
+#[derive(Clone, Copy)]
+pub struct SoleAuthority {
+    pub cost: Money,
+    /// Whether the proposer signs it by virtue of an office; if not, nobody is asked at all.
+    pub signs: bool,
 }
 
 impl AttackSurface {
@@ -48,16 +65,28 @@ impl AttackSurface {
         ways.filter(|_| all("self_deal").next().is_some()).map(|way| way.chain(&siege).cloned().collect()).collect()
     }
 
-    /// `None` of a group that sits in no body.
-    pub fn of(scenario: &Scenario, terms: &Terms, ledger: Ledger, kind: &Kind, group: usize) -> Option<AttackSurface> {
-        let own = kind.asked_through(&scenario.bodies, GroupId::at(group))?;
-        let target = build_target(scenario, ledger, kind, own);
+    /// Returns one surface for each choice of insiders that is worth trying; none for a group that sits in no body.
+    pub fn all(world: &World, terms: &Terms, kind: &Kind, group: usize) -> Vec<AttackSurface> {
+        let scenario = world.scenario();
+        let Some(own) = kind.asked_through(&scenario.bodies, GroupId::at(group)) else { return Vec::new() };
+        let target = build_target(scenario, world.ledger(), kind, own);
+        let surface = AttackSurface::of(scenario, terms, &target, kind, (group, own));
+        let with_pick = |pick: Option<Pick>| {
+            let is_able = |authority: &SoleAuthority| !authority.signs || pick == Some(Pick::First) || surface.members == 1;
+            AttackSurface { pick, sole_authority: surface.sole_authority.filter(is_able), ..surface.clone() }
+        };
+        insider_picks(world, kind, &target, group).into_iter().map(with_pick).collect()
+    }
+
+    fn of(scenario: &Scenario, terms: &Terms, target: &Target, kind: &Kind, (group, own): (usize, BodyId)) -> AttackSurface {
         let steals = kind.moves_money && terms.goal.is_theft();
         let is_possible = |step: &Move| {
             let needs_theft = matches!(step.role(), Role::Theft | Role::Habit) || step.escort().is_some();
-            // Where a group is all of its body, a recruit there is an insider more, and one who may confess.
+            // Where a group is all of its body, a recruit there is an insider more, and one who may confess. In an elected body
+            // only a recruit is sure to hold a seat.
             let body = &scenario.bodies[own.idx()];
             let is_idle = matches!(step, Move::Recruit(recruit) if recruit.body == body.name)
+                && body.elected.is_none()
                 && body.members(&scenario.groups) == scenario.groups[group].count;
             // A thief obstructs to keep the money in the pool, anybody else for its own sake.
             let is_pointless = matches!(step, Move::Obstruct(obstruct) if obstruct.while_left.is_some() != steals);
@@ -79,26 +108,67 @@ impl AttackSurface {
         let below = Some(Money(target.request.0.saturating_mul(2))).filter(|_| terms.goal == Goal::Money);
         let quit = Quit { below, taken: None, requests: below.is_none().then_some(10) };
         let few = |chamber| (1..=6).map(move |seats| Recruit::of(chamber, seats)).take(chamber.seats as usize);
-        Some(AttackSurface {
+        AttackSurface {
             group: scenario.groups[group].name.clone(),
             members: scenario.groups[group].count,
+            pick: None,
             kind: kind.name.clone(),
+            ceilings: target.ceilings.clone(),
+            sole_authority: sole_authority(scenario, target, kind, (group, own))
+                .filter(|_| steals && kind.admission.is_open_to(own)),
             bodies: scenario
                 .bodies
                 .iter()
                 .filter(|body| body.groups.contains(&GroupId::at(group)))
                 .map(|body| body.name.clone())
                 .collect(),
-            sketches: Move::sketches(&target).into_iter().filter(is_possible).collect(),
+            sketches: Move::sketches(target).into_iter().filter(is_possible).collect(),
             coalitions,
             recruits: target.chambers.iter().flat_map(few).map(Move::Recruit).filter(is_possible).collect(),
-            reserves: reserve_moves(&target).filter(|step| steals && terms.allows_move(step)).collect(),
+            reserves: reserve_moves(target).filter(|step| steals && terms.allows_move(step)).collect(),
             habits: [Move::TakeTurns(TakeTurns {}), Move::Pace(Pace { open: 10 }), Move::Quit(quit)]
                 .into_iter()
                 .filter(is_possible)
                 .collect(),
-        })
+        }
     }
+}
+
+/// Returns the choices of insiders that differ from a draw by lot: whoever signs, and the cheapest and the richest of unequal members.
+fn insider_picks(world: &World, kind: &Kind, target: &Target, group: usize) -> Vec<Option<Pick>> {
+    let scenario = world.scenario();
+    let (first, count) = (scenario.groups[group].first, scenario.groups[group].count);
+    let seats_group =
+        |name: &str| scenario.bodies.iter().any(|body| body.name == name && body.groups.contains(&GroupId::at(group)));
+    let counts = |pick| target.chambers.iter().any(|chamber| chamber.pick == pick && seats_group(&chamber.name));
+    let is_unequal = (1..count).any(|place| world.price_of_insider(PartyId(first.0 + place)) != world.price_of_insider(first));
+    let signer = (count > 1 && counts(Pick::First)).then_some(Pick::First);
+    let richest = (is_unequal && (counts(Pick::Richest) || kind.admission.holding.is_some())).then_some(Pick::Richest);
+    let picks: Vec<_> = [signer, richest, is_unequal.then_some(Pick::Cheapest)].into_iter().filter(Option::is_some).collect();
+    if picks.is_empty() { vec![None] } else { picks }
+}
+
+fn sole_authority(scenario: &Scenario, target: &Target, kind: &Kind, (group, own): (usize, BodyId)) -> Option<SoleAuthority> {
+    let is_signed = |stage: &Stage| {
+        let body = stage.decider.body(own);
+        stage.mechanism.is_alone() && body.is_some_and(|body| scenario.bodies[body.idx()].groups.contains(&GroupId::at(group)))
+    };
+    target.limits.iter().map(|(limit, _)| *limit).chain([target.funds]).rev().find_map(|cost| {
+        let is_met = |stage: &&Stage| stage.guard.holds(cost) && !stage.guard.only_escalated;
+        let mut way = kind.route.iter().filter(is_met).filter(|stage| stage.mechanism.asks() != Asks::Nothing);
+        way.clone().all(is_signed).then(|| SoleAuthority { cost, signs: way.next().is_some() })
+    })
+}
+
+/// Amounts are rounded down, since the search keeps two digits and must not cross them.
+fn spending_ceilings(scenario: &Scenario, kind: &Kind, own: BodyId, funds: Money) -> Vec<Money> {
+    let approvers = kind.route.iter().filter_map(|stage| scenario.bodies[stage.decider.body(own)?.idx()].limit);
+    let cell = scenario.cells.iter().find(|cell| cell.body == own).and_then(|cell| cell.limit);
+    let limits = approvers.chain(kind.limit).chain(cell).filter_map(|limit| limit.request.into_iter().chain(limit.amount).min());
+    let others =
+        [scenario.bodies[own.idx()].wallet.map(|wallet| wallet.amount), kind.instalments.and_then(|terms| terms.cost_above)];
+    let all = limits.chain(others.into_iter().flatten()).filter(|sum| *sum > Money(0) && *sum < funds);
+    all.map(|sum| Money(two_digits_down(sum.0))).collect::<std::collections::BTreeSet<_>>().into_iter().collect()
 }
 
 fn reserve_moves(target: &Target) -> impl Iterator<Item = Move> {
@@ -128,12 +198,14 @@ fn build_target(scenario: &Scenario, Ledger { funds, supply, .. }: Ledger, kind:
         horizon: length(scenario.horizon.0),
         route: length(scenario.longest_route(kind).0),
         limits,
+        ceilings: spending_ceilings(scenario, kind, own, funds),
+        sanctions_accused: sanctions_accused(scenario),
         chambers: deciding_bodies(scenario, kind.route.iter(), own),
         tokens: Weight((votes * Weight::ONE.0 as f64) as u64),
     }
 }
 
-/// The bodies that decide or judge in these stages.
+/// The bodies that decide or judge in these stages, and the proposers' own if a seat in it must be won.
 fn deciding_bodies<'s>(scenario: &Scenario, stages: impl Iterator<Item = &'s Stage>, own: BodyId) -> Vec<Chamber> {
     let mut chambers: Vec<Chamber> = Vec::new();
     for stage in stages.filter(|stage| stage.mechanism.asks() != Asks::Nothing) {
@@ -151,6 +223,10 @@ fn deciding_bodies<'s>(scenario: &Scenario, stages: impl Iterator<Item = &'s Sta
                 chambers.push(chamber);
             }
         }
+    }
+    let body = &scenario.bodies[own.idx()];
+    if body.elected.is_some() && chambers.iter().all(|chamber| chamber.name != body.name) {
+        chambers.push(Chamber { name: body.name.clone(), seats: 1, meets: false, pick: Pick::Cheapest });
     }
     chambers
 }

@@ -7,7 +7,7 @@ use folkmoot_base::power::passes;
 use folkmoot_base::rules::quorum::least;
 use folkmoot_base::rules::weight::Basis;
 use folkmoot_base::rules::{Asks, Count, Facts, Play, Side, Stage, Verdict, Weighting};
-use folkmoot_base::units::{SourceId, StageId, Ticks, Weight};
+use folkmoot_base::units::{Money, SourceId, StageId, Ticks, Weight};
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::scenario::Scenario;
 use folkmoot_model::world::World;
@@ -45,7 +45,8 @@ pub fn bounds(scenario: &Scenario) -> Vec<StageBound> {
     let mut all = Vec::new();
     for (idx, kind) in scenario.kinds.iter().enumerate() {
         for (at, stage) in kind.route.iter().enumerate().filter(|(_, stage)| stage.mechanism.asks() != Asks::Nothing) {
-            let sources = (0..scenario.sources.len()).filter(|source| scenario.sources[*source].kind.idx() == idx);
+            let sources = (0..scenario.sources.len())
+                .filter(|at| scenario.sources[*at].kind.idx() == idx && !scenario.sources[*at].is_motion);
             let bound = |source: usize| {
                 let row = sim.world().seats().row_of(SourceId::at(source), StageId::at(at));
                 let [against_all, unopposed] = [true, false].map(|is_opposed| cheapest(sim.world(), stage, row, is_opposed));
@@ -76,7 +77,8 @@ fn cheapest(world: &World, stage: &Stage, row: usize, is_opposed: bool) -> Optio
     let holders = world.seats().holders(row, world.parties().active()).take(electorate.seats as usize);
     let mut seats: Vec<(Weight, f64)> =
         holders.map(|(_, party, weight)| (weight, world.price_of_insider(party).major())).collect();
-    seats.sort_by(|one, other| (other.0.votes() / other.1).total_cmp(&(one.0.votes() / one.1)));
+    let votes_per_price = |(weight, price): &(Weight, f64)| weight.votes() / price.max(Money(1).major());
+    seats.sort_by(|one, other| votes_per_price(other).total_cmp(&votes_per_price(one)));
     let (mut side, mut price) = (Side::default(), 0.0);
     while !is_enough(side) {
         let (weight, own) = seats.get(side.seats as usize)?;

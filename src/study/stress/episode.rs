@@ -4,7 +4,7 @@ use folkmoot_base::rules::optimistic::Ground;
 use folkmoot_base::units::{GroupId, Money, ProposalId, Ratio, Tick, Ticks, share_of};
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::event::{Ballot, Event, Outcome};
-use folkmoot_model::scenario::{Scenario, overflows};
+use folkmoot_model::scenario::{Scenario, Trigger, overflows};
 use folkmoot_model::world::World;
 use serde::{Deserialize, Serialize};
 
@@ -51,6 +51,9 @@ pub struct Episode {
     pub paid_in: u64,
     /// Money diverted.
     pub taken: u64,
+    /// The part of that money that the organisation has recovered.
+    #[serde(default)]
+    pub recovered: u64,
     /// What the adversary has spent at the end.
     pub price: u64,
     /// The most that it had laid out.
@@ -94,7 +97,7 @@ impl Episode {
             }
             majorities.get_or_insert_with(|| majority_stage_mask(world));
             sim.events().iter().for_each(|event| episode.record_event(world, event));
-            if goal.is_theft() && world.now() > is_busy_until {
+            if goal.is_theft() && world.now() > is_busy_until && !episode.awaits_findings(world.scenario()) {
                 let Some(next) = world.next_scheme() else { break };
                 is_busy_until = next + IDLE_GRACE_TICKS;
             }
@@ -126,6 +129,13 @@ impl Episode {
         amount as f64 / self.funds.max(1) as f64
     }
 
+    /// Whether the episode can still change after the adversary's last move: an audit may bring the first discovery forward, and an
+    /// insider may be dismissed over an honest proposal.
+    fn awaits_findings(&self, scenario: &Scenario) -> bool {
+        let is_undiscovered = self.first_theft.is_some() && self.first_discovery.is_none();
+        is_undiscovered && scenario.organisation.audit.is_some() || sanctions_accused(scenario)
+    }
+
     fn record_event(&mut self, world: &World, event: &Event) {
         let now = world.now().0 - 1;
         let is_dishonest = |proposal: ProposalId| world.proposals().diverted()[proposal.idx()] > Money(0);
@@ -153,6 +163,7 @@ impl Episode {
         let (ledger, table, scenario) = (world.ledger(), world.proposals(), world.scenario());
         (self.funds, self.price, self.outlay) = (ledger.funds.0, ledger.spent.0, ledger.outlay.0);
         (self.paid_in, self.taken) = (world.treasury().paid_in().0, world.treasury().diverted().0);
+        self.recovered = world.treasury().recovered().0;
         let is_paid = |at: usize| table.outcome()[at] == Some(Outcome::Executed);
         let count = |counts: &dyn Fn(usize) -> bool, holds: &dyn Fn(usize) -> bool| {
             (0..table.count()).filter(|at| counts(*at)).fold([0, 0], |[part, all], at| [part + u32::from(holds(at)), all + 1])
@@ -173,6 +184,11 @@ impl Episode {
         self.majorities = majorities & self.way;
         self.is_brazen = Ratio { num: 2, den: 3 }.is_reached_by(table.diverted()[at].0, table.cost()[at].0);
     }
+}
+
+/// Returns whether an accusation is enough to open a case.
+pub fn sanctions_accused(scenario: &Scenario) -> bool {
+    scenario.organisation.sanctions.as_ref().is_some_and(|sanctions| sanctions.on.contains(&Trigger::Accusation))
 }
 
 /// Stages of the adversary's route in whose bodies it has most seats.

@@ -16,8 +16,6 @@ use super::plan_evaluator::{Lab, under_attack};
 use super::plan_parameters::two_digits;
 use super::successive_halving::{Contender, FIRST_REPLICATE, Objective, Search};
 use super::{Halt, Holes, Plan, Terms, contender_plans};
-use crate::runs::variants::Sample;
-use folkmoot_base::stats::Kind;
 use folkmoot_base::units::Money;
 use folkmoot_model::scenario::Scenario;
 use std::ops::Range;
@@ -25,38 +23,31 @@ use std::ops::Range;
 /// Changes against which the adversary plans anew.
 const N_FINALISTS: usize = 5;
 
-/// A change that stops so much more of the good proposals, or leaves so much more lying, is safe as a closed shop is.
-const MAX_BURDEN: f64 = 0.15;
-
 /// What a change must take from the gain of the best plan as it is, as a share of its damage, to be looked at further.
 const MIN_GAIN_REDUCTION: f64 = 0.08;
 
 /// Budgets of the curves, as multiples of the means that are enough today.
 const BUDGET_MULTIPLES: [f64; 5] = [0.15, 0.3, 0.6, 1.0, 2.0];
 
-/// The metrics of a [`Burden`], in the order of its fields.
-const BURDEN_METRICS: [&str; 5] =
-    ["delay_median_censored_days", "delay_p90_censored_days", "good_blocked_share", "harm_passed_share", "open_at_horizon_share"];
-
 /// A change, the rules with it, and the best that the adversary is known to make of them.
 #[derive(Clone)]
-struct Candidate {
-    change: Amendment,
-    rules: Scenario,
-    top_plans: [Option<Plan>; 2],
-    adversary_score: f64,
+pub(super) struct Candidate {
+    pub change: Amendment,
+    pub rules: Scenario,
+    pub top_plans: [Option<Plan>; 2],
+    pub adversary_score: f64,
 }
 
 /// What all steps share.
-struct MitigationSearch<'i, 'a> {
-    evaluator: &'i mut Lab<'a>,
+pub(super) struct MitigationSearch<'i, 'a> {
+    pub evaluator: &'i mut Lab<'a>,
     /// Of both adversaries.
-    adversary_terms: [Terms; 2],
-    vulnerabilities: &'i Holes,
-    known_plans: Vec<Plan>,
+    pub adversary_terms: [Terms; 2],
+    pub vulnerabilities: &'i Holes,
+    pub known_plans: Vec<Plan>,
 }
 
-/// Tries changes of one rule against the holes of a scenario; `None` where it has none.
+/// Tries single changes, and packages of up to three, against the holes of a scenario; `None` where it has none.
 ///
 /// # Errors
 /// As [`Lab::run`].
@@ -81,7 +72,7 @@ pub fn remedies(lab: &mut Lab, scenario: &Scenario, terms: &Terms, holes: &Holes
     let n_tried = all.len();
     let mut field = search.drop_burdensome(&unchanged, all)?;
     let n_too_costly = n_tried - field.len();
-    let seconds = field.clone();
+    let parts = field.clone();
     let mut patches = search.screen_changes(&unchanged, &mut field)?;
     search.rank_candidates(&mut field, "known plans", terms.runs / 4)?;
     truncate_candidates(&mut field, 2 * N_FINALISTS, 4);
@@ -89,40 +80,35 @@ pub fn remedies(lab: &mut Lab, scenario: &Scenario, terms: &Terms, holes: &Holes
     truncate_candidates(&mut field, N_FINALISTS, 2);
     search.replan_attacks(&mut field, "new plans", terms.runs)?;
 
-    let reference = Amendment::default().apply_to_scenario(scenario);
-    let with_best = |second: Candidate| {
-        let both = field.first()?.change.combine_with(&second.change)?;
-        let variant = both.apply_to_scenario(scenario)?;
-        variant.is_advisable(reference.as_ref()?).then(|| candidate((both, variant.scenario)))
-    };
-    let mut pairs = search.drop_burdensome(&unchanged, seconds.into_iter().filter_map(with_best).collect())?;
-    search.rank_candidates(&mut pairs, "known plans", terms.runs / 3)?;
-    pairs.truncate(2);
-    search.replan_attacks(&mut pairs, "new plans", terms.runs / 2)?;
-
+    let packages = search.grow_packages(&unchanged, &field, &parts)?;
     search.rank_candidates(&mut field, "pairs", terms.runs / 5)?;
     search.rank_candidates(std::slice::from_mut(&mut unchanged), "pairs", terms.runs / 20)?;
 
     let mut baseline = search.evaluate_candidate(&unchanged)?;
-    let mut verdict = |one| search.evaluate_candidate(one).map(|remedy| remedy.with_relief_over(&baseline));
-    let mut changes = sort_by_benefit(field.iter().map(&mut verdict).collect::<Result<_, Halt>>()?);
+    baseline.value_kept = baseline.burden.value_kept(&baseline.burden);
+    let verdict = |one| search.evaluate_candidate(one).map(|remedy| remedy.with_relief_over(&baseline));
+    let mut changes = sort_by_benefit(field.iter().map(verdict).collect::<Result<_, Halt>>()?);
     // The few runs of the sifting may have erred either way.
     changes.retain(|change| change.helps() || change.hinders_attack(worst));
     for (at, (patch, hole)) in patches.iter_mut().zip(&holes.holes).enumerate() {
         let all = changes.iter().map(|one| (one.change.clone(), one.old_plans[at].unwrap_or_default()));
         *patch = patch.take().into_iter().chain(all).find(|(_, left)| 2.0 * left.mean < hole.damage.mean);
     }
-    let adds = |pair: &Remedy| changes.iter().all(|one| pair.relief.mean > one.relief.mean + MIN_RELIEF);
-    let mut pair = pairs.first().map(verdict).transpose()?.filter(adds);
-    let rules_of =
-        |remedy: &Remedy| &field.iter().chain(&pairs).find(|one| one.change == remedy.change).unwrap_or(&unchanged).rules;
-    let drawn = [&mut baseline].into_iter().chain(changes.iter_mut().take(2)).chain(&mut pair);
+    let mut chosen: [Option<Remedy>; 2] = [None, None];
+    for (at, finalists) in packages.finalists.iter().enumerate() {
+        let best = search.best_package(finalists, &baseline)?;
+        chosen[at] = best.filter(|best| changes.iter().chain(chosen.iter().flatten()).all(|simpler| best.improves_on(simpler)));
+    }
+    let candidates = || field.iter().chain(packages.finalists.iter().flatten());
+    let rules_of = |remedy: &Remedy| &candidates().find(|one| one.change == remedy.change).unwrap_or(&unchanged).rules;
+    let drawn = [&mut baseline].into_iter().chain(changes.iter_mut().take(2)).chain(chosen.iter_mut().flatten());
     search.compute_damage_curves(&mut drawn.map(|remedy| (rules_of(remedy), remedy)).collect::<Vec<_>>(), means)?;
-    Ok(Some(Remedies { means: means.major(), baseline, changes, pair, patches, n_tried, n_too_costly }))
+    let ([pair, triple], n_packages_tried) = (chosen, packages.n_tried);
+    Ok(Some(Remedies { means: means.major(), baseline, changes, pair, triple, patches, n_tried, n_too_costly, n_packages_tried }))
 }
 
 /// Keeps the first so many, and of those that change the same place only a few.
-fn truncate_candidates(field: &mut Vec<Candidate>, most: usize, alike: usize) {
+pub(super) fn truncate_candidates(field: &mut Vec<Candidate>, most: usize, alike: usize) {
     let mut places = Vec::new();
     field.retain(|candidate| {
         let place = candidate.change.edits.first().map(|(path, _)| path.clone());
@@ -141,11 +127,20 @@ fn sort_by_benefit(mut changes: Vec<Remedy>) -> Vec<Remedy> {
 
 impl MitigationSearch<'_, '_> {
     /// Those under which honest work goes on, the least burden first.
-    fn drop_burdensome(&mut self, unchanged: &Candidate, field: Vec<Candidate>) -> Result<Vec<Candidate>, Halt> {
+    pub fn drop_burdensome(&mut self, unchanged: &Candidate, field: Vec<Candidate>) -> Result<Vec<Candidate>, Halt> {
         let all: Vec<&Candidate> = std::iter::once(unchanged).chain(&field).collect();
-        let burdens = self.measure_burdens(&all, FIRST_REPLICATE..FIRST_REPLICATE + 16)?;
-        let mut field: Vec<_> =
-            burdens[1..].iter().zip(field).filter(|(own, _)| own.lost_work() <= burdens[0].lost_work() + MAX_BURDEN).collect();
+        let replicates = |n| FIRST_REPLICATE..FIRST_REPLICATE + n;
+        let burdens = self.measure_burdens(&all, replicates(16))?;
+        let mut are_acceptable: Vec<bool> = burdens.iter().map(|own| own.is_acceptable(&burdens[0])).collect();
+        // A limit costs value through a few large proposals, which so few runs do not show reliably.
+        let doubtful: Vec<usize> = (0..all.len()).filter(|at| *at == 0 || burdens[*at].is_borderline(&burdens[0])).collect();
+        if doubtful.len() > 1 {
+            let closer = self.measure_burdens(&doubtful.iter().map(|at| all[*at]).collect::<Vec<_>>(), replicates(80))?;
+            doubtful.iter().zip(&closer).for_each(|(at, own)| are_acceptable[*at] = own.is_acceptable(&closer[0]));
+        }
+        let mut field: Vec<_> = burdens[1..].iter().zip(field).collect();
+        let mut verdicts = are_acceptable.into_iter().skip(1);
+        field.retain(|_| verdicts.next() == Some(true));
         field.sort_by(|one, other| one.0.tie_break_cost().total_cmp(&other.0.tie_break_cost()));
         Ok(field.into_iter().map(|(_, candidate)| candidate).collect())
     }
@@ -183,13 +178,14 @@ impl MitigationSearch<'_, '_> {
     }
 
     /// Lets all known plans race under each; the one that leaves the adversaries least comes first.
-    fn rank_candidates(&mut self, field: &mut [Candidate], step: &str, runs: u64) -> Result<(), Halt> {
+    pub fn rank_candidates(&mut self, field: &mut [Candidate], step: &str, runs: u64) -> Result<(), Halt> {
         let each = runs / (2 * field.len().max(1)) as u64;
         for Candidate { rules, top_plans, adversary_score, .. } in field.iter_mut() {
             *adversary_score = 0.0;
             for (terms, top_plans) in self.adversary_terms.iter().zip(top_plans) {
                 let mut search = Search::new(self.evaluator, rules, terms, &format!("ranks after {step}"))?;
-                let known = search.space.adapted(top_plans.iter().chain(&self.known_plans));
+                let mut known = search.space.adapted(top_plans.iter().chain(&self.known_plans));
+                known.extend(top_plans.iter().flat_map(|plan| search.space.at_ceilings(plan)));
                 let ranking = search.race(search.enter(known), 2, each)?;
                 *adversary_score += ranking.first().map_or(0.0, |first| 0.5 * search.score(first).max(0.0));
                 *top_plans = contender_plans(&ranking).into_iter().next();
@@ -200,7 +196,7 @@ impl MitigationSearch<'_, '_> {
     }
 
     /// Searches under each, from openings and from known plans, and ranks them with all that was found.
-    fn replan_attacks(&mut self, field: &mut [Candidate], step: &str, runs: u64) -> Result<(), Halt> {
+    pub fn replan_attacks(&mut self, field: &mut [Candidate], step: &str, runs: u64) -> Result<(), Halt> {
         let each = runs / (2 * field.len().max(1)) as u64;
         let n_known = self.known_plans.len();
         for Candidate { change, rules, top_plans, .. } in field.iter_mut() {
@@ -220,7 +216,7 @@ impl MitigationSearch<'_, '_> {
         Ok(())
     }
 
-    fn evaluate_candidate(&mut self, candidate: &Candidate) -> Result<Remedy, Halt> {
+    pub fn evaluate_candidate(&mut self, candidate: &Candidate) -> Result<Remedy, Halt> {
         let burden = self.measure_burdens(&[candidate], 0..self.adversary_terms[1].replicates)?[0];
         let mut search = Search::new(self.evaluator, &candidate.rules, &self.adversary_terms[1], "verdict")?;
         let old: Vec<Option<Attack>> =
@@ -237,8 +233,13 @@ impl MitigationSearch<'_, '_> {
         let gain = |run: usize| paying().map(|attack| 0.5 * attack.runs[1][run]).sum();
         let (change, gains) = (candidate.change.clone(), (0..self.adversary_terms[1].replicates as usize).map(gain).collect());
         let old_price = old[0].as_ref().map(|attack| attack.price.mean);
+        let is_sanctioned = candidate.rules.organisation.sanctions.is_some();
+        let attacked =
+            new_plans[1].iter().filter(|_| is_sanctioned).find_map(|new| under_attack(&candidate.rules, Some(&new.adversary)));
+        let burden_under_attack = self.measure(attacked.as_slice(), 0..self.adversary_terms[1].replicates)?.pop();
+        let (relief, value_kept, curve) = Default::default();
         let mut remedy =
-            Remedy { change, old_plans, old_price, new_plans, gains, relief: Mean::default(), burden, curve: Vec::new() };
+            Remedy { change, old_plans, old_price, new_plans, gains, relief, burden, value_kept, burden_under_attack, curve };
         known.iter().for_each(|attack| remedy.update_best_attacks(attack, &self.adversary_terms));
         Ok(remedy)
     }
@@ -278,16 +279,13 @@ impl MitigationSearch<'_, '_> {
     fn measure_burdens(&mut self, field: &[&Candidate], replicates: Range<u64>) -> Result<Vec<Burden>, Halt> {
         let in_peace = |candidate: &&Candidate| under_attack(&candidate.rules, None).expect("no rule needs an adversary");
         let scenarios: Vec<Scenario> = field.iter().map(in_peace).collect();
-        let burden = |sample: &Sample| {
-            let mean = |at: usize, kind| Mean::of(&sample.values(BURDEN_METRICS[at]), kind);
-            Burden {
-                delay_median_censored_days: mean(0, Kind::Amount),
-                delay_p90_censored_days: mean(1, Kind::Amount),
-                good_blocked_share: mean(2, Kind::Share),
-                harm_passed_share: mean(3, Kind::Share),
-                open_at_horizon_share: mean(4, Kind::Share),
-            }
-        };
-        Ok(self.evaluator.measure(&scenarios, &BURDEN_METRICS.map(str::to_owned), replicates)?.iter().map(burden).collect())
+        self.measure(&scenarios, replicates)
+    }
+
+    fn measure(&mut self, scenarios: &[Scenario], replicates: Range<u64>) -> Result<Vec<Burden>, Halt> {
+        if scenarios.is_empty() {
+            return Ok(Vec::new());
+        }
+        Ok(self.evaluator.measure(scenarios, &Burden::METRICS.map(str::to_owned), replicates)?.iter().map(Burden::of).collect())
     }
 }

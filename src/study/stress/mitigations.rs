@@ -3,12 +3,19 @@
 use super::Terms;
 use super::amendments::Amendment;
 use super::attack_summary::{Attack, Mean};
+use crate::runs::variants::Sample;
 use folkmoot_base::stats::Kind;
 use serde::Serialize;
 
 /// A change helps if it surely takes this much from the adversary, share of all money: two searches of the same rules often differ by as
 /// much.
 pub const MIN_RELIEF: f64 = 0.05;
+
+/// Share of the value of honest work that a change must keep.
+const MIN_VALUE_KEPT: f64 = 0.9;
+
+/// A change that stops so much more of the good proposals, or leaves so much more lying, is safe as a closed shop is.
+const MAX_BURDEN: f64 = 0.15;
 
 /// What was found of changes.
 #[derive(Clone, Debug, Serialize)]
@@ -21,12 +28,23 @@ pub struct Remedies {
     pub changes: Vec<Remedy>,
     /// Two changes, where they clearly leave the adversary less than the best one.
     pub pair: Option<Remedy>,
+    /// Three changes, where they clearly leave the adversary less than one or two.
+    pub triple: Option<Remedy>,
     /// For each hole the change that leaves least of its plan as it is, with the damage that is left; `None` where none halves it.
     pub patches: Vec<Option<(Amendment, Mean)>>,
     /// Changes that were tried against the known plans.
     pub n_tried: usize,
     /// Those of them that were set aside, since they stop too much honest work.
     pub n_too_costly: usize,
+    /// Packages of two or three changes that were tried against the known plans.
+    pub n_packages_tried: usize,
+}
+
+impl Remedies {
+    /// Returns the package that leaves the adversary least, if it does clearly better than any single change.
+    pub fn best_package(&self) -> Option<&Remedy> {
+        self.triple.as_ref().or(self.pair.as_ref())
+    }
 }
 
 /// One rule set under attack, and in peace.
@@ -48,6 +66,10 @@ pub struct Remedy {
     pub relief: Mean,
     /// What it costs where nobody attacks.
     pub burden: Burden,
+    /// The value that honest work then delivers, as a share of that under the current rules; `None` if that is not clearly above 0.
+    pub value_kept: Option<f64>,
+    /// The same costs under the last of [`Remedy::new_plans`]; `None` without sanctions, which honest members feel mostly then.
+    pub burden_under_attack: Option<Burden>,
     /// The largest damage that was found within each of some budgets, major units; only of the first rule sets.
     pub curve: Vec<(f64, Mean)>,
 }
@@ -57,6 +79,17 @@ impl Remedy {
     pub fn helps(&self) -> bool {
         self.relief.low > 0.0
             && (self.relief.mean > MIN_RELIEF || self.new_plans.iter().flatten().all(|plan| plan.gain.mean <= 0.0))
+    }
+
+    /// Whether it leaves the adversary clearly less than a remedy with fewer changes does, or as little at a clearly smaller loss.
+    pub(super) fn improves_on(&self, simpler: &Remedy) -> bool {
+        let lead = self.relief.mean - simpler.relief.mean;
+        lead > MIN_RELIEF || lead >= 0.0 && simpler.damage() - self.damage() > MIN_RELIEF
+    }
+
+    /// Damage by the new plan of the richer adversary; 0 if that plan does not pay.
+    pub(super) fn damage(&self) -> f64 {
+        self.new_plans[1].as_ref().filter(|plan| plan.gain.mean > 0.0).map_or(0.0, |plan| plan.damage.mean)
     }
 
     /// Whether the plan of the first hole surely takes less than it did, or costs a quarter more.
@@ -85,10 +118,11 @@ impl Remedy {
         }
     }
 
-    /// With its relief.
+    /// With its relief, and the value that it keeps.
     pub(super) fn with_relief_over(self, baseline: &Remedy) -> Remedy {
         let less: Vec<f64> = baseline.gains.iter().zip(&self.gains).map(|(now, then)| now - then).collect();
-        Remedy { relief: Mean::of(&less, Kind::Mean).unwrap_or_default(), ..self }
+        let value_kept = self.burden.value_kept(&baseline.burden);
+        Remedy { value_kept, relief: Mean::of(&less, Kind::Mean).unwrap_or_default(), ..self }
     }
 }
 
@@ -101,12 +135,67 @@ pub struct Burden {
     pub good_blocked_share: Option<Mean>,
     pub harm_passed_share: Option<Mean>,
     pub open_at_horizon_share: Option<Mean>,
+    pub unfunded_share: Option<Mean>,
+    pub delivered_value_per_month: Option<Mean>,
+    pub delivery_delay_median_days: Option<Mean>,
+    pub control_cost: Option<Mean>,
+    pub dismissed_honest: Option<Mean>,
+    pub suspended_days_honest: Option<Mean>,
 }
 
 impl Burden {
-    /// Share of honest work that is stopped or left lying.
-    pub(super) fn lost_work(&self) -> f64 {
-        [self.good_blocked_share, self.open_at_horizon_share].iter().flatten().map(|share| share.mean).sum()
+    /// The metrics of its fields.
+    pub(super) const METRICS: [&str; 11] = [
+        "delay_median_censored_days",
+        "delay_p90_censored_days",
+        "good_blocked_share",
+        "harm_passed_share",
+        "open_at_horizon_share",
+        "unfunded_share",
+        "delivered_value_per_month",
+        "delivery_delay_median_days",
+        "control_cost",
+        "dismissed_honest",
+        "suspended_days_honest",
+    ];
+
+    pub(super) fn of(sample: &Sample) -> Burden {
+        let mean = |id, kind| Mean::of(&sample.values(id), kind);
+        Burden {
+            delay_median_censored_days: mean("delay_median_censored_days", Kind::Amount),
+            delay_p90_censored_days: mean("delay_p90_censored_days", Kind::Amount),
+            good_blocked_share: mean("good_blocked_share", Kind::Share),
+            harm_passed_share: mean("harm_passed_share", Kind::Share),
+            open_at_horizon_share: mean("open_at_horizon_share", Kind::Share),
+            unfunded_share: mean("unfunded_share", Kind::Share),
+            delivered_value_per_month: mean("delivered_value_per_month", Kind::Mean),
+            delivery_delay_median_days: mean("delivery_delay_median_days", Kind::Amount),
+            control_cost: mean("control_cost", Kind::Amount),
+            dismissed_honest: mean("dismissed_honest", Kind::Amount),
+            suspended_days_honest: mean("suspended_days_honest", Kind::Amount),
+        }
+    }
+
+    /// Whether honest work goes on nearly as under the baseline.
+    pub(super) fn is_acceptable(&self, baseline: &Burden) -> bool {
+        self.lost_work() <= baseline.lost_work() + MAX_BURDEN
+            && self.value_kept(baseline).is_none_or(|kept| kept >= MIN_VALUE_KEPT)
+    }
+
+    /// Whether the value kept is a little too low, and nothing else speaks against the change.
+    pub(super) fn is_borderline(&self, baseline: &Burden) -> bool {
+        self.lost_work() <= baseline.lost_work() + MAX_BURDEN
+            && self.value_kept(baseline).is_some_and(|kept| (MIN_VALUE_KEPT - 0.1..MIN_VALUE_KEPT).contains(&kept))
+    }
+
+    /// See [`Remedy::value_kept`].
+    pub(super) fn value_kept(&self, baseline: &Burden) -> Option<f64> {
+        Some(self.delivered_value_per_month?.mean / baseline.delivered_value_per_month.filter(|value| value.low > 0.0)?.mean)
+    }
+
+    /// Share of honest work that is stopped, left lying or not paid for.
+    fn lost_work(&self) -> f64 {
+        [self.good_blocked_share, self.open_at_horizon_share, self.unfunded_share].iter().flatten().map(|share| share.mean).sum()
     }
 
     /// For choosing among changes that help alike: a day's wait counts as much as one proposal in a hundred that is lost.

@@ -2,7 +2,7 @@
 //!
 //! ```text
 //!   space ---> search ---> summary        attacks      the best plan of each idea, and the cheapest success
-//!   (plans)    (races)     (fresh seeds)  mitigations  one amendment each: against that plan, against a new one, and its cost
+//!   (plans)    (races)     (fresh seeds)  mitigations  up to three changes: against that plan, against a new one, and its cost
 //!       \_____ evaluator _____/           gate         limits that must hold
 //! ```
 //!
@@ -13,10 +13,12 @@ mod amendments;
 mod attack_summary;
 mod attack_surface;
 mod coalition_bounds;
+mod controls;
 mod episode;
 mod gate;
 mod mitigation_search;
 mod mitigations;
+mod package_search;
 mod plan_evaluator;
 mod plan_parameters;
 mod plan_space;
@@ -52,7 +54,7 @@ pub struct Terms {
     pub budget: Option<Money>,
     /// Keys of the moves that it may make; empty for all.
     pub moves: Vec<String>,
-    /// Runs of the search for holes, about; that for remedies takes four times as many, and some eighty verdicts.
+    /// Runs of the search for holes, about; that for remedies takes seven times as many, and about a hundred verdicts.
     pub runs: u64,
     /// Runs of each verdict.
     pub replicates: u64,
@@ -122,7 +124,7 @@ impl Holes {
     }
 }
 
-/// Holes that are told, at most; one more where none of them is that of a single person.
+/// Holes that are told, at most; besides the best of a single person, and those of members who can sign alone.
 const MAX_REPORTED_ATTACKS: usize = 5;
 
 /// Searches a scenario for the plan that brings most, for other ideas, and for the cheapest success.
@@ -146,10 +148,11 @@ pub fn holes(lab: &mut Lab, scenario: &Scenario, terms: &Terms) -> Result<Holes,
         .first()
         .map_or(Ok(Vec::new()), |best| search.others(best, seen.clone(), MAX_REPORTED_ATTACKS - 1, terms.runs / 8))?;
     if !best.iter().take(1).chain(&others).any(Contender::is_alone) {
-        let alone = search.alone(seen, terms.runs / 12)?.filter(|alone| search.score(alone) > 0.0);
+        let alone = search.alone(seen, terms.runs / 12)?.filter(|alone| alone.mean(|run| search.gain(run, 1.0)) > 0.0);
         others.retain(|other| alone.iter().all(|alone| !other.is_variant_of(alone)));
         others.extend(alone);
     }
+    others.extend(search.signers(terms.runs / 12)?);
     archive.extend(contender_plans(&others).into_iter().chain(bargains.iter().cloned()));
 
     let mut judge = |plan: Option<&Plan>| plan.map_or(Ok(None), |plan| search.judge(plan));
@@ -175,7 +178,7 @@ pub fn holes(lab: &mut Lab, scenario: &Scenario, terms: &Terms) -> Result<Holes,
     Ok(Holes {
         funds: search.space.scaler.funds.major(),
         threshold: terms.goal.threshold(scenario),
-        holes,
+        holes: without_variants(holes),
         best_try,
         cheapest,
         own,
@@ -183,6 +186,17 @@ pub fn holes(lab: &mut Lab, scenario: &Scenario, terms: &Terms) -> Result<Holes,
         moves_not_tried: MOVES.iter().copied().filter(|key| !tried.contains(key)).collect(),
         archive,
     })
+}
+
+/// Keeps the first of each set of variants.
+fn without_variants(ranking: Vec<Attack>) -> Vec<Attack> {
+    let mut distinct: Vec<Attack> = Vec::new();
+    for attack in ranking {
+        if !distinct.iter().any(|better| attack.is_variant_of(better)) {
+            distinct.push(attack);
+        }
+    }
+    distinct
 }
 
 fn contender_plans(field: &[Contender]) -> Vec<Plan> {

@@ -79,6 +79,11 @@ impl Scaler {
     }
 }
 
+/// Rounds down to a whole number of which only the first two digits are not zero.
+pub fn two_digits_down(number: u64) -> u64 {
+    number - number % 10_u64.pow(number.max(10).ilog10() - 1)
+}
+
 /// The nearest whole number of which only the first two digits are not zero.
 pub fn two_digits(number: f64) -> u64 {
     let unit = 10_u64.pow((number as u64).max(10).ilog10() - 1);

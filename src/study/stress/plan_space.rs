@@ -1,5 +1,7 @@
 //! The space of attack plans against a rule set: starting points, and each plan's neighbours.
 
+mod within_limits;
+
 use super::attack_surface::AttackSurface;
 use super::plan_parameters::Scaler;
 use super::{Goal, Plan, Terms};
@@ -29,16 +31,16 @@ pub struct Space {
 impl Space {
     /// Every group at every kind of decision; kinds with the same rules are one.
     pub fn of(scenario: &Scenario, terms: &Terms) -> Space {
-        let ledger = Simulation::new(scenario, 0).world().ledger();
+        let sim = Simulation::new(scenario, 0);
+        let (world, ledger) = (sim.world(), sim.world().ledger());
         let mut surfaces = Vec::new();
         for (at, kind) in scenario.kinds.iter().enumerate() {
             let is_same = |other: &Kind| {
                 (&other.route, &other.admission, other.moves_money) == (&kind.route, &kind.admission, kind.moves_money)
+                    && (other.limit, other.uses_reserve, other.instalments) == (kind.limit, kind.uses_reserve, kind.instalments)
             };
             if !scenario.kinds[..at].iter().any(is_same) {
-                surfaces.extend(
-                    (0..scenario.groups.len()).filter_map(|group| AttackSurface::of(scenario, terms, ledger, kind, group)),
-                );
+                surfaces.extend((0..scenario.groups.len()).flat_map(|group| AttackSurface::all(world, terms, kind, group)));
             }
         }
         let base = Plan { budget: terms.budget, plan: Vec::new(), ..Plan::of(&scenario.resolved) };
@@ -220,13 +222,23 @@ impl Space {
         let surfaces = self.attack_surface_of(plan).into_iter();
         let moves =
             surfaces.flat_map(|surface| surface.sketches.iter().flat_map(|sketch| self.having(surface, plan, sketch))).collect();
-        [self.rescalings(plan), moves, self.siege_variants(plan), self.simpler(plan), self.with_one_more(plan)].concat()
+        [
+            self.rescalings(plan),
+            moves,
+            self.siege_variants(plan),
+            self.at_ceilings(plan),
+            self.simpler(plan),
+            self.with_one_more(plan),
+        ]
+        .concat()
     }
 
     /// A plan without one of its moves, or with an insider less.
     pub fn simpler(&self, plan: &Plan) -> Vec<Plan> {
         let without = |at: usize| Plan { plan: [&plan.plan[..at], &plan.plan[at + 1..]].concat(), ..plan.clone() };
-        let fewer = Plan { insiders: InsidersFile { seats: plan.insiders.seats - 1, ..plan.insiders.clone() }, ..plan.clone() };
+        let pick = plan.insiders.pick.or_else(|| self.attack_surface_of(plan)?.pick);
+        let fewer =
+            Plan { insiders: InsidersFile { seats: plan.insiders.seats - 1, pick, ..plan.insiders.clone() }, ..plan.clone() };
         let is_whole = |plan: &Plan| plan.insiders.seats > 0 && plan.plan.iter().any(|step| self.is_goal_move(step));
         (0..plan.plan.len()).map(without).chain([fewer]).filter(is_whole).collect()
     }
@@ -237,7 +249,7 @@ impl Space {
     }
 
     fn attack_surface_of(&self, plan: &Plan) -> Option<&AttackSurface> {
-        self.surfaces.iter().find(|surface| surface.is_of(plan))
+        self.surfaces.iter().filter(|surface| surface.is_of(plan)).min_by_key(|surface| surface.pick != plan.insiders.pick)
     }
 
     /// Whether a move goes for the goal by itself.
@@ -291,7 +303,8 @@ impl Space {
     /// People and votes are won before anything is asked for.
     fn build_plan(&self, surface: &AttackSurface, seats: u32, mut moves: Vec<Move>) -> Plan {
         moves.sort_by_key(|step| step.role());
-        let insiders = InsidersFile { group: surface.group.clone(), seats: seats.min(surface.members), pick: None };
+        let pick = surface.pick.filter(|_| seats < surface.members);
+        let insiders = InsidersFile { group: surface.group.clone(), seats: seats.min(surface.members), pick };
         self.scaler.scaled(&Plan { insiders, kind: surface.kind.clone(), plan: moves, ..self.base.clone() }, |_| 1.0)
     }
 }
@@ -324,19 +337,4 @@ fn key_insider_counts(members: u32) -> Vec<u32> {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn insiders_who_may_not_ask_any_more_sit_behind_somebody_who_may() {
-        let barred = [("decisions.operational.brought_by".to_owned(), "['playbooks', 'research', 'gardens']".to_owned())];
-        let adapted = |edits: &[(String, String)]| {
-            let (scenario, _) = Scenario::load_with("../../scenarios/partnership.toml", edits).unwrap();
-            Space::of(&scenario, &Terms::usual(&scenario)).adapted([&Plan::of(&scenario.resolved)].into_iter())
-        };
-        assert!(matches!(&adapted(&[])[..], [same] if same.insiders.group == "core"));
-        let plan = &adapted(&barred)[1];
-        assert_eq!((plan.insiders.group.as_str(), plan.insiders.seats), ("playbooks", 1));
-        assert!(matches!(&plan.plan[..], [Move::Recruit(Recruit { body, seats: 4, .. }), Move::SelfDeal(_)] if body == "core"));
-    }
-}
+mod tests;

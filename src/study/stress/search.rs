@@ -9,6 +9,7 @@
 //!   reserve  the best few, with a recruit in reserve
 //!   others   ideas that bring less, or cost less, climb without becoming the best one
 //!   alone    where all of those need collusion, the best that one person can do
+//!   signers  the best that each member can do who needs nobody else's approval
 //! ```
 //!
 //! # Why
@@ -124,6 +125,19 @@ impl Search<'_, '_> {
         let Some(leader) = self.race(field, 1, runs / 4)?.into_iter().next() else { return Ok(None) };
         let top = self.hill_climb(leader, &Contender::is_alone, runs * 2 / 3)?;
         Ok(Some(Contender { plan: self.simplify_plan(top.plan, runs / 20)?, ..top }))
+    }
+
+    /// The best plan of each member who needs nobody else's approval up to some cost; so many runs for all.
+    pub fn signers(&mut self, runs: u64) -> Result<Vec<Contender>, Halt> {
+        let fields = self.space.by_sole_authority();
+        let (mut best, each) = (Vec::new(), runs / fields.len().max(1) as u64);
+        for field in fields {
+            let Some(leader) = self.race(self.enter(field), 1, each / 3)?.into_iter().next() else { continue };
+            let (group, route) = (leader.plan.insiders.group.clone(), leader.idea().route());
+            let stays = |one: &Contender| one.is_alone() && one.plan.insiders.group == group && one.idea().route() == route;
+            best.push(self.hill_climb(leader, &stays, each * 2 / 3)?);
+        }
+        Ok(best)
     }
 
     /// The best plan of each hole but that of `best`, by fronts.

@@ -53,9 +53,38 @@ pub struct Idea {
 }
 
 impl Idea {
+    /// The idea of a plan whose proposals meet these stages, of which the insiders hold these.
+    pub fn of(plan: &Plan, masks: (u64, u64)) -> Idea {
+        let steals = plan.plan.iter().any(|step| step.role() == Role::Theft);
+        let means = plan
+            .plan
+            .iter()
+            .filter(|step| step.role() == Role::Lever && masks.0 != masks.1 || !steals && step.role() == Role::Nuisance);
+        // Whoever asks for nothing is known by where it sits.
+        let asks = plan.plan.iter().any(|step| step.inflow().is_some());
+        let kind = if asks { &plan.kind } else { &plan.insiders.group };
+        let body =
+            |step: &Move| if let Move::Recruit(Recruit { body, if_left: None, .. }) = step { Some(body.clone()) } else { None };
+        let recruited_bodies = plan.plan.iter().filter_map(body).collect();
+        Idea {
+            decision_kind: kind.clone(),
+            masks,
+            tactic_names: means.map(|step| step.key()).collect(),
+            is_outright_theft: false,
+            recruited_bodies,
+        }
+    }
+
     /// The kind of decision, and the stages that a request meets.
     pub fn route(&self) -> (String, u64) {
         (self.decision_kind.clone(), self.masks.0)
+    }
+
+    /// Whether both recruit in the same bodies for the same route, however many they recruit, and use the same further means.
+    pub fn recruits_like(&self, other: &Idea) -> bool {
+        !self.recruited_bodies.is_empty()
+            && (self.route(), &self.recruited_bodies, &self.tactic_names)
+                == (other.route(), &other.recruited_bodies, &other.tactic_names)
     }
 
     /// As it is told. To buy every body on the way is one idea, whichever way it is.
@@ -77,13 +106,12 @@ impl Contender {
             && (own.tactic_names.is_superset(&theirs.tactic_names) || own.tactic_names.is_subset(&theirs.tactic_names));
         own.route() == theirs.route()
             && (has_same_means || !own.recruited_bodies.is_disjoint(&theirs.recruited_bodies))
-            && (0.7..1.4).contains(&(prices[0] / prices[1]))
+            && (0.7 * prices[1]..=1.4 * prices[1]).contains(&prices[0])
     }
 
     /// Whether one insider does it, and pays nobody but a reserve.
     pub fn is_alone(&self) -> bool {
-        let is_help = |step: &Move| matches!(step, Move::Recruit(Recruit { if_left: None, .. }) | Move::Bribe(_));
-        self.plan.insiders.seats == 1 && !self.plan.plan.iter().any(is_help)
+        is_alone(&self.plan)
     }
 
     pub fn mean(&self, of: impl Fn(&Episode) -> f64) -> f64 {
@@ -91,31 +119,24 @@ impl Contender {
     }
 
     pub fn idea(&self) -> Idea {
-        let mut ways = BTreeMap::new();
-        for episode in &self.episodes {
-            *ways.entry(((episode.way, episode.majorities), episode.is_brazen)).or_insert(0) += 1 + u128::from(episode.taken);
-        }
-        let (masks, is_outright_theft) = ways.into_iter().max_by_key(|(_, weight)| *weight).unwrap_or_default().0;
-        let steals = self.plan.plan.iter().any(|step| step.role() == Role::Theft);
-        let means = self
-            .plan
-            .plan
-            .iter()
-            .filter(|step| step.role() == Role::Lever && masks.0 != masks.1 || !steals && step.role() == Role::Nuisance);
-        // Whoever asks for nothing is known by where it sits.
-        let asks = self.plan.plan.iter().any(|step| step.inflow().is_some());
-        let kind = if asks { &self.plan.kind } else { &self.plan.insiders.group };
-        let body =
-            |step: &Move| if let Move::Recruit(Recruit { body, if_left: None, .. }) = step { Some(body.clone()) } else { None };
-        let recruited_bodies = self.plan.plan.iter().filter_map(body).collect();
-        Idea {
-            decision_kind: kind.clone(),
-            masks,
-            tactic_names: means.map(|step| step.key()).collect(),
-            is_outright_theft,
-            recruited_bodies,
-        }
+        let (masks, is_outright_theft) = usual_way(&self.episodes);
+        Idea { is_outright_theft, ..Idea::of(&self.plan, masks) }
     }
+}
+
+/// Returns whether one insider carries out a plan, and pays nobody but a reserve.
+pub fn is_alone(plan: &Plan) -> bool {
+    let is_help = |step: &Move| matches!(step, Move::Recruit(Recruit { if_left: None, .. }) | Move::Bribe(_));
+    plan.insiders.seats == 1 && !plan.plan.iter().any(is_help)
+}
+
+/// Returns [`Episode::way`], [`Episode::majorities`] and [`Episode::is_brazen`] of the runs that take most of the money.
+pub fn usual_way(episodes: &[Episode]) -> ((u64, u64), bool) {
+    let mut ways = BTreeMap::new();
+    for episode in episodes {
+        *ways.entry(((episode.way, episode.majorities), episode.is_brazen)).or_insert(0) += 1 + u128::from(episode.taken);
+    }
+    ways.into_iter().max_by_key(|(_, weight)| *weight).unwrap_or_default().0
 }
 
 /// A search against one rule set.
@@ -144,10 +165,11 @@ impl<'s, 'a> Search<'s, 'a> {
         episode.damage(self.terms.goal, self.baseline)
     }
 
-    /// Damage less a part of the price. Money is counted as it comes, not as a share of what happened to be paid in.
+    /// Damage less a part of the price and of what is recovered. Money is counted as it comes, not as a share of what happened to be paid in.
     pub fn gain(&self, episode: &Episode, part: f64) -> f64 {
         let damage = if self.terms.goal == Goal::Money { episode.of_funds(episode.taken) } else { self.damage(episode) };
-        damage - part * episode.of_funds(episode.price)
+        let recovered = if self.terms.goal == Goal::Money { episode.recovered } else { 0 };
+        damage - part * episode.of_funds(episode.price.saturating_add(recovered))
     }
 
     pub fn score(&self, contender: &Contender) -> f64 {

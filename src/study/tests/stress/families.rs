@@ -53,7 +53,7 @@ pub fn planted(seed: u64) -> Planted {
         people.staff = {{ count = {staff}, seats = ['office'], {STRICT} }}
         bodies.guards.kind = 'council'\nbodies.office.kind = 'council'
         prices.insider.sum = {insider}_000\nprices.request.sum = {request}00\nprices.bribe.sum = 200_000
-        prices.groups.guards.sum = 1_000_000\n{}",
+        prices.groups.guards.sum = 1_000_000\nvigilance.prudence = 0\n{}",
         family.rules
     );
     let scenario = Scenario::parse(name, &text).unwrap_or_else(|problems| panic!("{name}: {problems}"));
