@@ -38,7 +38,8 @@ pub const SETTINGS: [&str; 16] = [
 ];
 
 /// Controls inside a table that can be absent too, each with the number of words before it in its path.
-const CONTROLS: [(usize, &str); 9] = [
+const CONTROLS: [(usize, &str); 10] = [
+    (2, "budget"),
     (1, "reserve"),
     (1, "income"),
     (1, "suspend"),
