@@ -29,7 +29,7 @@ members = 3
 name = "board"
 vote = { body = "board", period = "2 days" }
 [adversary]
-insiders = { group = "office", seats = 2 }
+insiders = { group = "office", seats = 2, pick = "first" }
 plan = [{ self_deal = { sum = 1_000, diverted = 1, every = "10 days" } }]
 "#;
 

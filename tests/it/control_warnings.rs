@@ -19,7 +19,10 @@ route = [{ vote = { body = "board", period = "7 days" } }]
 
 /// Abbreviations in cases, which are edits with ` & ` between them.
 const WORDS: [(&str, &str); 12] = [
-    ("DISMISS", "sanctions.dismiss={ proposed = { body = 'board', kind = 'conduct' } } & decisions.conduct={ route = [{ VOTE }] }"),
+    (
+        "DISMISS",
+        "sanctions.dismiss={ proposed = { body = 'board', kind = 'conduct' } } & decisions.conduct={ route = [{ VOTE }] }",
+    ),
     ("ELECT", "bodies.board.elected={ by = 'team', seats = 3, term = '1 year', ballot = 'block' }"),
     ("BUY", "proposals.buy={ body = 'board', kind = 'operational', arrivals = '1 per month', size = 100, pays = 'at_once' }"),
     (

@@ -91,6 +91,9 @@ consent = { body = "makers_and_guests" }
 
 [exit]
 takes = "pro_rata"
+
+[vigilance]
+prudence = 0 # the guest takes all the money along
 "#;
     let scenario = Scenario::parse("guests", text).unwrap_or_else(|problems| panic!("{problems}"));
     let mut sim = Simulation::new(&scenario, 0);

@@ -345,7 +345,7 @@ fn a_panel_is_captured_as_often_as_its_draw_says() {
 #[test]
 fn one_vote_each_seats_a_minority() {
     shows("elected_council", ("bodies.council.elected.ballot", "block"), |seen| {
-        seen.elected.get("blue_candidates").is_some_and(|seats| *seats > 10.0)
+        seen.elected.get("blue_candidates").is_some_and(|seats| *seats > 30.0)
     });
     let seen = run("elected_council", &[], 5);
     assert!((seen.elected.values().sum::<f64>() - 60.0).abs() < 1e-9, "three seats, four elections, five years: {seen:#?}");

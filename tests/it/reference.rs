@@ -45,6 +45,10 @@ fn every_way_that_a_proposal_takes_is_an_arrow() {
                     }
                     _ if sim.events().contains(&Event::Voided(proposal)) => continue,
                     Event::Decided(_, Outcome::Executed | Outcome::Unfunded) => Destination::Station(stations.len() - 1),
+                    // Above a spending limit, a proposal never enters its route.
+                    _ if sim.events().iter().any(|event| matches!(event, Event::OverLimit(over, _) if *over == proposal)) => {
+                        continue;
+                    }
                     Event::Decided(_, Outcome::Withdrawn) => Destination::End("withdrawn"),
                     _ => Destination::End("fails"),
                 };

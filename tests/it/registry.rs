@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::fs;
 
 /// The columns, in order.
-pub const METRICS: [&str; 69] = [
+pub const METRICS: [&str; 78] = [
     "decisions_per_month",
     "delivered_value_per_month",
     "delay_median_days",
@@ -78,6 +78,15 @@ pub const METRICS: [&str; 69] = [
     "ended_without_members",
     "ended_without_decisions",
     "ended_locked",
+    "net_loss_share",
+    "money_recovered",
+    "money_stopped",
+    "control_cost",
+    "discovery_days",
+    "cases",
+    "dismissed",
+    "dismissed_honest",
+    "suspended_days_honest",
 ];
 
 /// The families, in the order of their columns.
@@ -95,7 +104,7 @@ pub const FAMILIES: [&str; 10] = [
 ];
 
 /// The events, in order.
-const EVENTS: [&str; 36] = [
+const EVENTS: [&str; 55] = [
     "KeptBack",
     "Submitted",
     "StageOpened",
@@ -132,10 +141,29 @@ const EVENTS: [&str; 36] = [
     "Marked",
     "Chose",
     "Warned",
+    "Recruited",
+    "Confessed",
+    "Bribed",
+    "Borrowed",
+    "Sold",
+    "Voided",
+    "Locked",
+    "Unlocked",
+    "OverLimit",
+    "Charged",
+    "Suspended",
+    "Reinstated",
+    "Cleared",
+    "Removed",
+    "Recovered",
+    "Audited",
+    "Checked",
+    "Released",
+    "Cancelled",
 ];
 
 /// The purposes of dice; the number of each is its place.
-const PURPOSES: [Purpose; 39] = [
+const PURPOSES: [Purpose; 48] = [
     Purpose::Gap,
     Purpose::Cost,
     Purpose::Merit,
@@ -175,6 +203,15 @@ const PURPOSES: [Purpose; 39] = [
     Purpose::Resample,
     Purpose::SharedError,
     Purpose::Candour,
+    Purpose::Confession,
+    Purpose::Scruples,
+    Purpose::Search,
+    Purpose::Turnout,
+    Purpose::Insiders,
+    Purpose::Election,
+    Purpose::Inquiry,
+    Purpose::Audit,
+    Purpose::Milestone,
 ];
 
 #[test]

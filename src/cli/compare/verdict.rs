@@ -12,7 +12,7 @@ const GROSS_LOSS: &str = "drained_share";
 const MAX_ROWS: usize = 10;
 
 /// Differences that the verdict states; it only counts the rest.
-const MAX_STATED_DIFFS: usize = 4;
+const MAX_STATED_DIFFS: usize = 5;
 
 /// States in one or two sentences which headline metrics differ significantly, in which direction and by how much.
 ///

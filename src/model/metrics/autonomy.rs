@@ -25,7 +25,7 @@ pub const METRICS: &[Metric] = &[
         better: Better::Up,
         definition: "Share of decisions in which only the proposing cell or body had a say.",
         source: "guides: subsidiarity",
-        value: Value::OfRun(|r| share_that(r.decisions(), |l| l.local)),
+        value: Value::OfRun(|r| share_that(r.decisions().filter(|l| !l.is_motion), |l| l.local)),
         ..METRIC_DEFAULTS
     },
     Metric {

@@ -28,6 +28,10 @@ pub struct History {
     pub local: bool,
     /// Whether a body other than its own blocked it at some stage.
     pub intervened: bool,
+    /// Whether it is a motion.
+    pub is_motion: bool,
+    /// Whether it is honest, and asked for all the money at hand or more.
+    pub unaffordable: bool,
 }
 
 impl History {
@@ -41,9 +45,9 @@ impl History {
         self.outcome == Some(Outcome::Executed)
     }
 
-    /// Whether somebody decided on its worth: an accepted proposal without money is nobody's judgement.
+    /// Whether somebody decided on its worth: a proposal that there was no money for is nobody's judgement, accepted or not.
     pub fn judged(&self) -> bool {
-        self.executed() || self.stopped()
+        self.executed() || self.stopped() && !self.unaffordable
     }
 
     /// Whether it was stopped: rejected, lapsed, or withdrawn after revision.

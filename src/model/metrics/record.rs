@@ -158,6 +158,8 @@ impl<'s> Record<'s> {
                     adversary: table.adversary()[at],
                     local: true,
                     intervened: false,
+                    is_motion: table.subject()[at].is_some(),
+                    unaffordable: table.stakes()[at] >= 1.0 && !table.adversary()[at],
                 });
             }
             Event::StageEnded(proposal, stage, Ending::Block) => {

@@ -69,20 +69,6 @@ fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static st
         Event::Escalated(p, stage) => vec![("stage", json!(names.stage(world, p, stage).name))],
         Event::Decided(_, outcome) => vec![("outcome", json!(outcome_word(outcome)))],
         Event::Completed(_, cell) => vec![("cell", json!(scenario.cells[cell.idx()].name))],
-        Event::Diverted(_, amount)
-        | Event::Bought(amount)
-        | Event::Borrowed(amount)
-        | Event::Sold(amount)
-        | Event::Audited(amount)
-        | Event::Recovered(_, amount)
-        | Event::Released(_, amount)
-        | Event::Cancelled(_, amount)
-        | Event::Recruited(_, amount)
-        | Event::Bribed(_, _, amount)
-        | Event::Staked(_, _, amount)
-        | Event::PaidBack(_, _, amount) => {
-            vec![("money", money(amount))]
-        }
         Event::GroupDecisive(group, _) => vec![("group", json!(names.group(group)))],
         Event::GaveNotice(_, reason) => vec![("reason", json!(reason))],
         Event::Left(_, reason, amount) => vec![("reason", json!(reason)), ("money", money(amount))],
@@ -96,23 +82,26 @@ fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static st
         }
         Event::OverLimit(_, control) => vec![("control", json!(names.spending_control(control)))],
         Event::Protest(state) => vec![("state", json!(words::protest(state)))],
-        Event::Read(..)
-        | Event::Revised(_)
-        | Event::Discovered(_)
-        | Event::Decisive(..)
-        | Event::AdversaryDecisive(_)
-        | Event::TookBack(_)
-        | Event::Skipped(_)
-        | Event::CouldTurn(..)
-        | Event::Drawn(..)
-        | Event::Warned(..)
-        | Event::Confessed(_)
-        | Event::Voided(_)
-        | Event::Suspended(_)
-        | Event::Reinstated(_)
-        | Event::Cleared(_)
-        | Event::Checked(_)
-        | Event::Chose(_) => Vec::new(),
+        _ => Vec::from_iter(only_amount(event).map(|amount| ("money", money(amount)))),
+    }
+}
+
+/// Returns the amount of an event that has no other field of its own.
+fn only_amount(event: &Event) -> Option<Money> {
+    match *event {
+        Event::Diverted(_, amount)
+        | Event::Bought(amount)
+        | Event::Borrowed(amount)
+        | Event::Sold(amount)
+        | Event::Audited(amount)
+        | Event::Recovered(_, amount)
+        | Event::Released(_, amount)
+        | Event::Cancelled(_, amount)
+        | Event::Recruited(_, amount)
+        | Event::Bribed(_, _, amount)
+        | Event::Staked(_, _, amount)
+        | Event::PaidBack(_, _, amount) => Some(amount),
+        _ => None,
     }
 }
 

@@ -1,7 +1,7 @@
 //! Exhaustive tests of successive elections and the recalls between them.
 
 use super::explore;
-use crate::rules::election::{Ballot, Election, Recall, elect};
+use crate::rules::election::{Election, Recall, elect};
 use crate::rules::fixture::ratio;
 use crate::units::{BodyId, Ticks};
 

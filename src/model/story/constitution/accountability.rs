@@ -37,7 +37,10 @@ impl TextRenderer<'_> {
                 "an accepted proposal{above} is paid in {parts}, the first at once and then one every {}",
                 terms.every
             ))
-            .and_if(terms.checked.num > 0, "it is checked before each later instalment")
+            .and_if(
+                terms.checked.num > 0,
+                format!("a check before each later instalment finds {} of outright thefts", exact_part(terms.checked)),
+            )
             .and("if a theft from it is discovered, the remaining instalments are cancelled")
         });
         Prose::default()
