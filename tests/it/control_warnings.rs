@@ -45,6 +45,8 @@ const WARNINGS: &[(Flaw, &str, &str, &str)] = &[
     (IdleControl, "budget limits nothing", "ROUTE=[{ SIGN }] & cells.team.budget={ amount = 9000, MONTHLY }",
         "cells.team.limit={ amount = 90000, MONTHLY }"),
     (IdleControl, "nobody in `board` proposes", "STAGE.recuse=proposer", "BUY"),
+    (UnsafeSanction, "no successor", "sanctions.dismiss=at_once & cells.team.members=1 & cells.team.day_rate=3000 & ROUTE=[{ council = { body = 'own_cell', approvals = 1 } }]",
+        "cells.team.members=2"),
     (IdleControl, "nobody in `board` proposes", "STAGE.recuse=proposer", "KIND.brought_by=['team', 'board']"),
     (IdleControl, "or benefits from it", "STAGE.recuse=beneficiaries", "people.chair.own_benefit=1 & people.chair.GAIN"),
     (IdleControl, "only motions take this route", "DISMISS & decisions.conduct.route.0.recuse=proposer", "DISMISS"),

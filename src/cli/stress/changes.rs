@@ -70,7 +70,8 @@ impl Renderer<'_> {
         basis += if lettered(remedies).count() == 1 {
             ". No acceptable change weakens attack 1."
         } else {
-            ". Those listed weaken attack 1 or raise its cost, and leave the adversary the smallest net gain."
+            ". Those listed weaken attack 1 or raise its cost, and leave the adversary the smallest net gain. Gains within 5 % of \
+             the money count as equal; the change that hinders honest work least then comes first."
         };
         text + &paragraph(&basis, "") + &best_mitigations(holes, remedies)
     }
@@ -157,11 +158,8 @@ impl Renderer<'_> {
         let costs = measures.iter().zip(then.iter().zip(&now));
         let changed = costs.filter(|(_, (then, now))| then != now);
         let costs: Vec<String> = changed.map(|(what, (then, now))| format!("{what} {then} instead of {now}")).collect();
-        let costs = if costs.is_empty() {
-            "decisions take no longer and no more good work is blocked".to_owned()
-        } else {
-            costs.join("; ")
-        };
+        let costs =
+            if costs.is_empty() { "decisions take no longer and reject no more good work".to_owned() } else { costs.join("; ") };
         text += &format!(" When nobody attacks, {costs}.");
         text.extend(
             best.value_kept.map(|kept| format!(" Honest work delivers {} of the value that it does now.", percent(kept))),

@@ -35,6 +35,7 @@ pub fn defects(world: &World) -> Vec<Defect> {
         Some(Dismissal::AtOnce) | None => {}
     }
     found.extend(StageContext::all(scenario).iter().filter_map(|venue| emptied_window_defect(venue, sanctions)));
+    found.extend(StageContext::all(scenario).iter().filter_map(|venue| vacant_seat_defect(venue, sanctions)));
     found
 }
 
@@ -145,6 +146,17 @@ fn emptied_window_defect(venue: &StageContext, sanctions: &Sanctions) -> Option<
         );
         let hint = format!("give a group that proposes nothing seats in `{}`, or require approval instead of silence", body.name);
         Defect::new(Flaw::UnsafeSanction, venue.rule_path("body"), message, hint)
+    })
+}
+
+/// A stage that needs the approval of one person, who spends money and so can be dismissed.
+fn vacant_seat_defect(venue: &StageContext, sanctions: &Sanctions) -> Option<Defect> {
+    let (scenario, body) = (venue.scenario, venue.body().filter(|_| sanctions.dismiss.is_some() && !venue.is_veto())?);
+    let is_at_risk = body.members(&scenario.groups) == 1 && body.groups.iter().any(|group| spends(scenario, *group));
+    (is_at_risk && !venue.is_for_motions()).then(|| {
+        let (name, stage) = (&body.name, &venue.stage().name);
+        let message = format!("`{name}` has one member and no successor: after a dismissal, no proposal passes `{stage}`");
+        Defect::new(Flaw::UnsafeSanction, venue.rule_path("body"), message, format!("give a deputy a seat in `{name}`"))
     })
 }
 

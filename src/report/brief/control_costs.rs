@@ -32,6 +32,14 @@ pub fn describe_drawbacks(context: &Context) -> Option<String> {
     (!worse.is_empty()).then(|| format!("The price: {}.", crate::story::words::list(&worse)))
 }
 
+/// Warns that the runner-up may stand still only because the seats of dismissed members stay empty.
+pub fn describe_vacancies(context: &Context) -> Option<String> {
+    let dismisses = |set: usize| context.scenarios[set].organisation.sanctions.as_ref().is_some_and(|it| it.dismiss.is_some());
+    let name = context.name(context.next);
+    (dismisses(context.next) && !dismisses(context.best))
+        .then(|| format!("With {name} a dismissed member's seat can stay empty: name a successor and compare again."))
+}
+
 fn row(context: &Context, id: &str, [label, unit]: [&str; 2]) -> Option<Aspect> {
     let trials = context.trials;
     let values = |set: usize| Vec::from_iter(trials.control_values(set, id).into_iter().flatten());

@@ -68,6 +68,7 @@ pub fn headline(context: &Context) -> (String, String) {
     let slower = describe_delay(trials, pair, if more_stolen.is_some() || more_harmful.is_some() { "A" } else { "But a" });
     let drawbacks: Vec<String> = [
         also,
+        super::control_costs::describe_vacancies(context).filter(|_| row == Row::Failed),
         more_stolen,
         more_harmful,
         slower,

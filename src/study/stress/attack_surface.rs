@@ -122,7 +122,7 @@ impl AttackSurface {
                 .filter(|body| body.groups.contains(&GroupId::at(group)))
                 .map(|body| body.name.clone())
                 .collect(),
-            sketches: Move::sketches(target).into_iter().filter(is_possible).collect(),
+            sketches: Move::sketches(target).into_iter().chain(late_thefts(scenario, target)).filter(is_possible).collect(),
             coalitions,
             recruits: target.chambers.iter().flat_map(few).map(Move::Recruit).filter(is_possible).collect(),
             reserves: reserve_moves(target).filter(|step| steals && terms.allows_move(step)).collect(),
@@ -169,6 +169,16 @@ fn spending_ceilings(scenario: &Scenario, kind: &Kind, own: BodyId, funds: Money
         [scenario.bodies[own.idx()].wallet.map(|wallet| wallet.amount), kind.instalments.and_then(|terms| terms.cost_above)];
     let all = limits.chain(others.into_iter().flatten()).filter(|sum| *sum > Money(0) && *sum < funds);
     all.map(|sum| Money(two_digits_down(sum.0))).collect::<std::collections::BTreeSet<_>>().into_iter().collect()
+}
+
+/// Where income accumulates, a thief who waits finds more than a reserve holds back.
+fn late_thefts(scenario: &Scenario, target: &Target) -> impl Iterator<Item = Move> {
+    let from = Length::days(two_digits(0.8 * target.horizon.in_days()));
+    let theft = move |(share, days)| {
+        let (share_of_pool, every) = (Some(Ratio::percent(share)), Length::days(days));
+        Move::SelfDeal(SelfDeal { share_of_pool, sum: None, diverted: Ratio::percent(100), every, from })
+    };
+    scenario.organisation.treasury.income.map(|_| [(95, 1), (25, 7)]).into_iter().flatten().map(theft)
 }
 
 fn reserve_moves(target: &Target) -> impl Iterator<Item = Move> {

@@ -162,12 +162,14 @@ fn wallets(scenario: &Scenario) -> Option<Amendment> {
     (!edits.is_empty()).then_some(Amendment { words, edits })
 }
 
-/// Half a year of honest spending, and whatever that spending is unlikely to need in the whole run; at most half of the money.
+/// Half a year of honest spending, and whatever that spending is unlikely to need in the whole run; at most half of the money
+/// that is there before any income.
 fn reserves(scenario: &Scenario) -> Vec<Amendment> {
     let Some(demand) = Demand::of_spending(scenario) else { return Vec::new() };
     let funds = Simulation::new(scenario, 0).world().ledger().funds.0;
     let surplus = funds.saturating_sub(demand.within(scenario.clock.days(scenario.horizon), 1.0).0);
-    let amounts = [demand.within(180.0, 0.0).0, surplus].map(|amount| Money(two_digits_down(amount.min(funds / 2))));
+    let most = funds.saturating_sub(scenario.total_income().0) / 2;
+    let amounts = [demand.within(180.0, 0.0).0, surplus].map(|amount| Money(two_digits_down(amount.min(most))));
     let reserve = |amount: Money| {
         let words = format!("a reserve of {} may not be spent", format::money(&scenario.currency, amount));
         Amendment::new(words, "treasury.reserve".to_owned(), amount.major().to_string())

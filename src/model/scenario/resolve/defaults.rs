@@ -1,6 +1,7 @@
 //! Fills in defaults that depend on other parts of the file, making every value explicit.
 
 use super::reference_cost::median_of_mixture;
+use crate::scenario::Dismissal;
 use crate::scenario::file::route::AtFile;
 use crate::scenario::file::{Positive, ScenarioFile, StageFile};
 
@@ -23,6 +24,24 @@ pub fn fill(file: &mut ScenarioFile) {
         file.value.reference_cost = Some(Positive(reference_cost(file)));
     }
     fill_stage_defaults(file);
+    bar_payments_by_motion_kinds(file);
+}
+
+/// A kind of decision that only motions use pays nothing, or it would be a way around the controls on the others.
+fn bar_payments_by_motion_kinds(file: &mut ScenarioFile) {
+    let dismissal = file.sanctions.iter().filter_map(|sanctions| match &sanctions.dismiss {
+        Some(Dismissal::Proposed(motion)) => Some(motion),
+        Some(Dismissal::AtOnce) | None => None,
+    });
+    let motions = dismissal.chain(file.bodies.0.iter().filter_map(|(_, body)| body.removal.as_ref()));
+    let work = file.cells.0.iter().filter_map(|(_, cell)| Some(&cell.work.as_ref()?.kind));
+    let streams = file.proposals.0.iter().map(|(_, stream)| &stream.kind);
+    let used: Vec<&String> = work.chain(streams).chain(file.adversary.iter().map(|adversary| &adversary.kind)).collect();
+    for motion in motions.filter(|motion| !used.contains(&&motion.kind)) {
+        for (_, kind) in file.decisions.0.iter_mut().filter(|(name, _)| *name == motion.kind) {
+            kind.moves_money.get_or_insert(false);
+        }
+    }
 }
 
 fn reference_cost(file: &ScenarioFile) -> f64 {

@@ -38,7 +38,7 @@ pub const SETTINGS: [&str; 16] = [
 ];
 
 /// Controls inside a table that can be absent too, each with the number of words before it in its path.
-const CONTROLS: [(usize, &str); 10] = [
+const CONTROLS: [(usize, &str); 12] = [
     (2, "budget"),
     (1, "reserve"),
     (1, "income"),
@@ -49,6 +49,8 @@ const CONTROLS: [(usize, &str); 10] = [
     (2, "wallet"),
     (2, "instalments"),
     (2, "removal"),
+    (3, "recall"),
+    (3, "by_election"),
 ];
 
 /// The word for no such part.
