@@ -162,8 +162,9 @@ fn a_comparison_reads_in_plain_words() {
     let metrics = "harm_passed_share,delay_p90_days,captured";
     let told = printed(&["compare", PARTNERSHIP, "--with", ONE_DAY, "--replicates", "20", "--metrics", metrics]);
     expect![[r#"
-        Compared with partnership, day differs significantly in 2 chosen metrics: 90th-percentile wait, 1.86
-        days shorter (better); harmful proposals passed, 1.87 points higher (worse).
+        Compared with partnership, day differs significantly in 3 chosen metrics: 90th-percentile wait, 1.93
+        days shorter (better); captured, 50.0 points higher (worse); harmful proposals passed, 1.90 points
+        higher (worse).
 
         A  partnership: folkmoot run scenarios/partnership.toml --seed 7 --replicates 20
         B  day: folkmoot run scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicates 20
@@ -174,55 +175,55 @@ fn a_comparison_reads_in_plain_words() {
         B - A: what changes from partnership to day
 
         metric             A               B               difference              runs  pairing  p        best
-        harm_passed_share  32.4 %          34.2 %          +1.87 (+0.55 to +3.18)  20    x6.33    0.015    A 70 %, B 30 %
-        delay_p90_days     9.79 days       7.93 days       -1.86 (-2.09 to -1.64)  20    x4.93    < 0.001  A 0 %, B 100 %
-        captured           70.0 % of runs  90.0 % of runs  +20.0 (-1.0 to +40.7)   20    x1.87    0.125    A 60 %, B 40 %
+        harm_passed_share  31.6 %          33.5 %          +1.90 (+1.06 to +2.74)  20    x17.5    < 0.001  A 83 %, B 18 %
+        delay_p90_days     9.65 days       7.72 days       -1.93 (-2.11 to -1.75)  20    x8.53    < 0.001  A 0 %, B 100 %
+        captured           40.0 % of runs  90.0 % of runs  +50.0 (+22.2 to +68.8)  20    x1.32    0.002    A 75 %, B 25 %
 
-        2867 proposals were submitted in A, 2867 in B, 2867 of them in both.
-        The outcome changed for 53 of these proposals, over all runs.
+        2868 proposals were submitted in A, 2860 in B, 2860 of them in both.
+        The outcome changed for 93 of these proposals, over all runs.
 
-          18 rejected in A, carried out in B (18 of them harmful). In A, stage review: it is blocked; in B, stage review: it passes.
-          adversary-1 of replicate 1:
-            A: day 11: stage review ends after 4 days: six of six read it, two objections upheld, two not yet judged; it is blocked.
-               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 1 --proposal adversary-1
-            B: day 8: stage review ends after 1 day: one of six read it, one objection not yet judged; it passes.
-               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 1 --proposal adversary-1
+          37 carried out in A, rejected in B (8 of them harmful). In A, stage core: it has consent; in B, stage core: it has no consent.
+          plans-2 of replicate 1:
+            A: day 489: stage core ends the same day: four of four took part, nobody objected; it has consent.
+               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 1 --proposal plans-2
+            B: day 489: stage core ends the same day: four of four took part, three objections upheld; it has no consent.
+               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 1 --proposal plans-2
 
-          12 carried out in A, accepted without money for it in B (1 of them harmful).
-          gardens-51 of replicate 8:
-            A: carried out.
-               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 8 --proposal gardens-51
-            B: accepted without money for it.
-               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 8 --proposal gardens-51
+          23 rejected in A, carried out in B (23 of them harmful). In A, stage review: it is blocked; in B, stage review: it passes.
+          adversary-17 of replicate 0:
+            A: day 487: stage review ends after 4 days: six of six read it, two objections upheld, two not yet judged; it is blocked.
+               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal adversary-17
+            B: day 484: stage review ends after 1 day: one of six read it, one objection not yet judged; it passes.
+               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 0 --proposal adversary-17
 
-          6 still open at the end in A, carried out in B. In A, not decided by the end; in B, stage review: it passes.
+          11 carried out in A, rejected in B (1 of them harmful). In A, stage stakeholders: it passes; in B, stage stakeholders: it is voted down.
+          budgets-5 of replicate 1:
+            A: day 209: stage stakeholders ends after 17 days: two for, one against, out of six; it passes.
+               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 1 --proposal budgets-5
+            B: day 209: stage stakeholders ends after 17 days: nobody for, three against, out of six; it is voted down.
+               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 1 --proposal budgets-5
+
+          6 rejected in A, carried out in B (2 of them harmful). In A, stage core: it has no consent; in B, stage core: it has consent.
+          adversary-20 of replicate 0:
+            A: day 573: stage core ends after 3 days: three of three took part, one objection upheld; it has no consent.
+               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal adversary-20
+            B: day 573: stage core ends after 3 days: two of three took part, nobody objected; it has consent.
+               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 0 --proposal adversary-20
+
+          4 still open at the end in A, carried out in B. In A, not decided by the end; in B, stage review: it passes.
           research-32 of replicate 0:
             A: not decided by the end.
                folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal research-32
-            B: day 729: stage review ends after 1 day: one of six read it, nobody objected; it passes.
+            B: day 729: stage review ends after 1 day: two of six read it, nobody objected; it passes.
                folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 0 --proposal research-32
 
-          4 accepted without money for it in A, carried out in B.
-          research-30 of replicate 4:
-            A: accepted without money for it.
-               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 4 --proposal research-30
-            B: carried out.
-               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 4 --proposal research-30
-
-          3 lapsed in A, carried out in B. In A, stage stakeholders: it lapses for want of votes; in B, stage stakeholders: it passes.
-          plans-1 of replicate 4:
-            A: day 98: stage stakeholders ends after 7 days: two for, nobody against, out of six; it lapses for want of votes: two of six took part, three needed.
-               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 4 --proposal plans-1
-            B: day 98: stage stakeholders ends after 7 days: four for, nobody against, out of six; it passes.
-               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 4 --proposal plans-1
-
-          2 carried out in A, rejected in B (2 of them harmful). In A, stage core: it has consent; in B, stage core: it has no consent.
-          adversary-8 of replicate 4:
-            A: day 216: stage core ends after 6 days: three of three took part, nobody objected; it has consent.
-               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 4 --proposal adversary-8
-            B: day 216: stage core ends after 6 days: three of three took part, one objection upheld; it has no consent.
-               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 4 --proposal adversary-8
-          8 more changed in 6 other ways.
+          3 lapsed in A, rejected in B (1 of them harmful). In A, stage core: it has consent; in B, stage core: it has no consent.
+          plans-4 of replicate 4:
+            A: day 461: stage core ends after 1 day: four of four took part, nobody objected; it has consent.
+               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 4 --proposal plans-4
+            B: day 461: stage core ends after 1 day: four of four took part, one objection upheld; it has no consent.
+               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 4 --proposal plans-4
+          9 more changed in 6 other ways.
     "#]].assert_eq(&told);
 }
 

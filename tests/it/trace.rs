@@ -246,13 +246,13 @@ fn a_run_is_told_day_by_day() {
 
         Day 0.    The adversary, through core 1, asks for €100 000, of which €50 000 would be diverted
                     (adversary-1, harmful: worth -1.62 on the merit scale).
-        Day 6.    adversary-1: core 4 objects (self-dealing); stage core ends after 6 days: three of three
-                    took part, one objection upheld; it has no consent; without core 4 the outcome would
+        Day 6.    adversary-1: core 2 objects (self-dealing); stage core ends after 6 days: three of three
+                    took part, one objection upheld; it has no consent; without core 2 the outcome would
                     have been different; it is rejected after 6 days.
         Day 8.    Cell research asks for €13 320 (research-1, harmful: worth -0.69 on the merit scale).
         Day 13.   research-1: core 2 objects (of low value); stage core ends after 5 days: three of four
-                    took part, one objection upheld; it has no consent; without core 2 or the adversary's
-                    insiders the outcome would have been different; it is rejected after 5 days.
+                    took part, one objection upheld; it has no consent; without core 2 the outcome would
+                    have been different; it is rejected after 5 days.
         Day 27.   Cell playbooks asks for €6 533 (playbooks-1, good: worth 0.11 on the merit scale); stage
                     core ends the same day: three of four took part, nobody objected; it has consent; it is
                     accepted the same day and waits for its cell.
@@ -260,13 +260,14 @@ fn a_run_is_told_day_by_day() {
                     (adversary-2, harmful: worth -1.62 on the merit scale).
         Day 31.   core 1 makes a proposal (budgets-1, harmful: worth -0.06 on the merit scale).
                   core 1 makes a proposal (plans-1, good: worth 1.29 on the merit scale).
-        Day 34.   adversary-2: stage core ends after 4 days: two of three took part, nobody objected; it has
-                    consent.
+        Day 34.   adversary-2: core 2 objects (over budget); stage core ends after 4 days: two of three took
+                    part, one objection upheld; it has no consent; without core 2 the outcome would have
+                    been different; it is rejected after 4 days.
                   plans-1: stage core ends after 3 days: three of four took part, nobody objected; it has
                     consent.
 
         In the whole run
-          126 proposals: 85 carried out, 39 rejected, 2 still open; 80 delivered.
+          126 proposals: 85 carried out, 40 rejected, 1 still open; 80 delivered.
           Harmful: 44, of which 12 carried out. Good: 77, of which 6 stopped (counting, as the metrics do,
           only those with time to be decided).
           Money: €1 000 000 paid in; €672 570 spent, €38 083 committed to work, €0 diverted, €0 refunded,
@@ -352,16 +353,15 @@ fn a_party_is_told_by_what_it_does() {
         partnership, replicate 0, seed 7, days 0 to 160 of 730.
         Days without matching events are omitted.
 
-        Day 35.   domain_expert reads adversary-2; objects to adversary-2 (over budget).
-        Day 38.   domain_expert has its objection to adversary-2 upheld; is decisive for adversary-2.
-        Day 39.   domain_expert is against adversary-2.
         Day 57.   domain_expert reads research-3.
         Day 59.   domain_expert reads budgets-1; is against budgets-1.
+        Day 64.   domain_expert reads adversary-3; objects to adversary-3 (over budget).
+        Day 67.   domain_expert is against adversary-3.
         Day 155.  domain_expert reads playbooks-10.
 
         In the whole run
-          domain_expert read 21 proposals, cast seven ballots (five against), objected three times, and was
-          decisive in two stages.
+          domain_expert read 24 proposals, cast ten ballots (eight against), objected seven times (one
+          dismissed), and was decisive in three stages.
           It submitted no proposals; it is still a member, with a satisfaction of 0.67.
           Of €30 000 pledged it paid in €30 000 and took back €0.
     "#]]
