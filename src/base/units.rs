@@ -226,6 +226,10 @@ ids! {
     /// A proposal through all its revisions, numbered by submission in this run. For tables and traces only:
     /// randomness is addressed by [`crate::dice::Lineage`], which no other proposal can shift.
     ProposalId(u32),
+    /// A version of the rule set: the rules with some set of changes in force. Version 0 has none.
+    VersionId(u16),
+    /// A change of the rules or the membership, in the order of the file.
+    ChangeId(u8),
 }
 
 /// Axes that a point in issue space can have.

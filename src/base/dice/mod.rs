@@ -121,6 +121,16 @@ pub enum Purpose {
     Audit = 46,
     /// Whether the check before an instalment finds a theft. Subject: lineage. Position: instalment.
     Milestone = 47,
+    /// Whether a change begins by chance. Subject: change. Position: tick.
+    Change = 48,
+    /// Whether a member answers a survey. Subject: who is asked, and the tick. Position: index in the group.
+    Survey = 49,
+    /// Time between two newcomers to a group. Position: their number.
+    Joining = 50,
+    /// How long a member stays. Position: index in the group.
+    Turnover = 51,
+    /// The order in which members leave when a change sends some away. Subject: change.
+    Leavers = 52,
 }
 
 /// The purposes that draw one number per axis, by axis.

@@ -69,10 +69,13 @@ impl<'s> Record<'s> {
     }
 
     fn with_weights(weights: Weights, scenario: &'s Scenario) -> Record<'s> {
+        let longest_route = |kind: usize| {
+            scenario.all_versions().map(|(.., rules)| rules.longest_route(&rules.kinds[kind])).max().unwrap_or_default()
+        };
         Record {
             scenario,
             warm_up: Tick(0) + scenario.warm_up,
-            max_route_ticks_by_kind: scenario.kinds.iter().map(|kind| scenario.longest_route(kind)).collect(),
+            max_route_ticks_by_kind: (0..scenario.kinds.len()).map(longest_route).collect(),
             histories: Vec::new(),
             decided_rows: Vec::new(),
             completed_rows: Vec::new(),
@@ -116,7 +119,7 @@ impl<'s> Record<'s> {
         if self.now.0 >= self.scenario.horizon.0 || self.now.0.is_multiple_of(self.scenario.report_every.0.max(1)) {
             self.society.take_stock(world, counts);
             self.groups.take_stock(world, counts);
-            self.weights.take_stock(self.scenario, world);
+            self.weights.take_stock(world.rules(), world);
             self.is_new_report_period = true;
         }
         let backlog = world.n_open() as f64;
@@ -164,7 +167,7 @@ impl<'s> Record<'s> {
             }
             Event::StageEnded(proposal, stage, Ending::Block) => {
                 let source = world.proposals().source()[proposal.idx()];
-                let row = world.seats().row_of(source, stage);
+                let row = world.stage_row_of(proposal, stage);
                 let others = world.seats().row(row).body.is_some_and(|body| body != self.scenario.sources[source.idx()].body);
                 self.histories[proposal.idx()].intervened |= others;
             }

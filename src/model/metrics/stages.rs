@@ -108,7 +108,7 @@ pub struct StageLedger<'s> {
 }
 
 struct StageStatistics<'s> {
-    stage: &'s Stage,
+    name: &'s str,
     counts: StageCounts,
     total_ticks: u64,
     n_with_pivotal_member: u64,
@@ -137,7 +137,7 @@ impl StageCounts {
 impl StageTotals {
     /// Every stage of every kind, from the sums of [`StageLedger::values`] over so many runs.
     pub fn of(scenario: &Scenario, runs: u64, sums: &[u64]) -> Vec<StageTotals> {
-        let stages = scenario.kinds.iter().flat_map(|kind| kind.route.iter().map(move |stage| (&kind.name, stage)));
+        let stages = scenario.all_stages().into_iter().map(|(kind, stage)| (&scenario.kinds[kind.idx()].name, stage));
         let totals = |((kind, stage), sums): ((&String, &Stage), &[u64])| {
             let (rule, mut sums) = (&stage.mechanism, sums.iter().copied());
             let (counts, ticks, by_one) = (StageCounts::take(&mut sums)?, sums.next()?, sums.next()?);
@@ -155,10 +155,10 @@ impl StageTotals {
 impl<'s> StageLedger<'s> {
     /// Before the first tick.
     pub fn new(scenario: &'s Scenario) -> StageLedger<'s> {
-        let account = |stage| {
+        let account = |stage: &'s Stage| {
             let (n_pivotal_by_group, agenda_sizes) = (vec![0; scenario.groups.len()], vec![0; scenario.bodies.len()]);
             StageStatistics {
-                stage,
+                name: &stage.name,
                 counts: StageCounts::default(),
                 total_ticks: 0,
                 n_with_pivotal_member: 0,
@@ -167,16 +167,16 @@ impl<'s> StageLedger<'s> {
             }
         };
         let (mut first_row_by_kind, mut statistics) = (Vec::new(), Vec::new());
-        for kind in &scenario.kinds {
-            first_row_by_kind.push(statistics.len());
-            statistics.extend(kind.route.iter().map(account));
+        for (kind, stage) in scenario.all_stages() {
+            first_row_by_kind.resize(kind.idx() + 1, statistics.len());
+            statistics.push(account(stage));
         }
         StageLedger { first_row_by_kind, statistics, visits: Vec::with_capacity(2 * scenario.demand.proposals() as usize + 64) }
     }
 
     /// How many [`StageLedger::values`] a run of this scenario has.
     pub fn n_values(scenario: &Scenario) -> usize {
-        n_values_per_stage(scenario) * scenario.kinds.iter().map(|kind| kind.route.len()).sum::<usize>()
+        n_values_per_stage(scenario) * scenario.all_stages().len()
     }
 
     /// Takes in the tick that has just run.
@@ -218,12 +218,19 @@ impl<'s> StageLedger<'s> {
     pub fn values(mut self, world: &World) -> Vec<u64> {
         self.visits.iter().flatten().for_each(|stay| self.statistics[stay.stage_row].counts.open += 1);
         for (proposal, stage) in world.queued() {
-            self.statistics[self.first_row_by_kind[world.kind_of(proposal).idx()] + stage.idx()].counts.queued += 1;
+            let row = self.stage_row(world, proposal, stage);
+            self.statistics[row].counts.queued += 1;
         }
         let values = |own: StageStatistics| {
             own.counts.values().chain([own.total_ticks, own.n_with_pivotal_member]).chain(own.n_pivotal_by_group)
         };
         self.statistics.into_iter().flat_map(values).collect()
+    }
+
+    /// Stages of the same kind and name share a row, in whichever version.
+    fn stage_row(&self, world: &World, proposal: ProposalId, stage: StageId) -> usize {
+        let (first, name) = (self.first_row_by_kind[world.kind_of(proposal).idx()], &world.route_of(proposal)[stage.idx()].name);
+        first + self.statistics[first..].iter().position(|row| row.name == name).expect("every stage has a row")
     }
 
     fn record_opening(&mut self, world: &World, proposal: ProposalId, stage: StageId, today: Tick) {
@@ -233,8 +240,8 @@ impl<'s> StageLedger<'s> {
             return;
         }
         let source = &world.scenario().sources[table.source()[at].idx()];
-        let stage_row = self.first_row_by_kind[source.kind.idx()] + stage.idx();
-        let StageStatistics { stage, counts, agenda_sizes, .. } = &mut self.statistics[stage_row];
+        let (stage_row, stage) = (self.stage_row(world, proposal, stage), &world.route_of(proposal)[stage.idx()]);
+        let StageStatistics { counts, agenda_sizes, .. } = &mut self.statistics[stage_row];
         count_harmful_and_good([&mut counts.came_in, &mut counts.came_in_harmful, &mut counts.came_in_good], table.worth()[at]);
         let awaited_body = stage.decider.body(source.body).filter(|_| stage.at_meeting);
         awaited_body.iter().for_each(|body| agenda_sizes[body.idx()] += 1);
@@ -254,7 +261,8 @@ impl<'s> StageLedger<'s> {
     fn record_closing(&mut self, world: &World, closing: &Closing, ending: Ending, today: Tick) {
         let Closing { proposal, count, electorate, usual_turnout, expired, .. } = *closing;
         let Some(stay) = self.visits.get_mut(proposal.idx()).and_then(Option::take) else { return };
-        let StageStatistics { stage, counts, total_ticks, n_with_pivotal_member, agenda_sizes, .. } =
+        let stage = &world.route_of(proposal)[closing.stage.idx()];
+        let StageStatistics { counts, total_ticks, n_with_pivotal_member, agenda_sizes, .. } =
             &mut self.statistics[stay.stage_row];
         stay.awaited_body.iter().for_each(|body| agenda_sizes[body.idx()] -= 1);
         *total_ticks += u64::from(today.since(stay.entered_at).0);

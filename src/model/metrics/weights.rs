@@ -8,7 +8,7 @@ use crate::scenario::Scenario;
 use crate::world::World;
 use folkmoot_base::power::{self, Concentration, Seat};
 use folkmoot_base::rules::route::Decider;
-use folkmoot_base::units::{SourceId, StageId, share_of};
+use folkmoot_base::units::{SourceId, StageId, VersionId, share_of};
 
 /// What the rule of the stage lets its seats do.
 #[derive(Clone, Debug, Default)]
@@ -39,6 +39,10 @@ pub struct GroupPower {
 pub struct Weights {
     /// A source, and a stage of its route that has a body.
     main_stage: Option<(SourceId, StageId)>,
+    /// Whether that stage is the one with the last word under the rules in force.
+    follows_last_word: bool,
+    /// The version whose rule the cached power is of.
+    cached_version: Option<VersionId>,
     /// Whether no other stage of the route has a body.
     is_only_voting_stage: bool,
     /// Seats as they were when they were last looked at; 0 before.
@@ -58,7 +62,7 @@ pub struct Weights {
 impl Weights {
     /// Nothing seen yet, for runs of this scenario.
     pub fn new(scenario: &Scenario) -> Weights {
-        Weights::at(scenario, scenario.last_word())
+        Weights { follows_last_word: scenario.all_versions().nth(1).is_some(), ..Weights::at(scenario, scenario.last_word()) }
     }
 
     /// The same of another stage that has a body.
@@ -79,6 +83,13 @@ impl Weights {
             return;
         }
         self.n_blockers = blockers::count(scenario, world);
+        if self.follows_last_word {
+            (self.main_stage, self.concentration) = (scenario.last_word(), None);
+            self.by_group.fill(GroupPower::default());
+            if self.cached_version.replace(world.version()) != Some(world.version()) {
+                (self.seats, self.cached_power) = Default::default();
+            }
+        }
         let Some((source, stage)) = self.main_stage else { return };
         let route = &scenario.kinds[scenario.sources[source.idx()].kind.idx()].route;
         let alone = route.iter().filter(|stage| stage.decider != Decider::Nobody).count() == 1;

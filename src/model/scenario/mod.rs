@@ -24,6 +24,7 @@ mod resolve;
 pub(crate) mod result_tables;
 mod spending;
 mod syntax;
+mod versions;
 
 mod organisation;
 
@@ -55,6 +56,7 @@ pub use spending::{Income, Limit, SpendingControl, TreasuryPolicy, Wallet};
 use syntax::{document, later_keys, read, retired, set, write};
 pub use timing::Timing;
 pub use variations::{Knob, NO_RUN_READS, knobs, places};
+pub use versions::{ChangeSet, Versions};
 
 pub use ambiguous_numbers::{doubtful, has_two_meanings, is_thousands, plainly};
 pub use document::{Document, Node, entries};
@@ -148,6 +150,8 @@ pub struct Scenario {
     pub kinds: Vec<Kind>,
     /// The whole file with every default written out; reading it again gives this scenario.
     pub resolved: String,
+    /// The rules while changes are in force.
+    pub versions: Versions,
 }
 
 impl Group {

@@ -77,7 +77,7 @@ fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static st
         Event::Charged(_, _, cause) => vec![("cause", json!(cause))],
         Event::Elected(_, body) | Event::Removed(_, body) | Event::Recalled(body) => vec![("body", json!(names.body(body)))],
         Event::Locked(source, stage) | Event::Unlocked(source, stage) => {
-            let kind = &scenario.kinds[scenario.sources[source.idx()].kind.idx()];
+            let kind = &world.rules().kinds[scenario.sources[source.idx()].kind.idx()];
             vec![("kind", json!(kind.name)), ("stage", json!(kind.route[stage.idx()].name))]
         }
         Event::OverLimit(_, control) => vec![("control", json!(names.spending_control(control)))],

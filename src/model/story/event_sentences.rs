@@ -120,7 +120,7 @@ impl Scene<'_> {
     }
 
     fn stage_name(&self, source: SourceId, stage: StageId) -> String {
-        let kind = &self.names.scenario.kinds[self.names.scenario.sources[source.idx()].kind.idx()];
+        let kind = &self.world.rules().kinds[self.names.scenario.sources[source.idx()].kind.idx()];
         format!("stage {} of {}", kind.route[stage.idx()].name, kind.name)
     }
 

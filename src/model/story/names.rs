@@ -81,8 +81,8 @@ impl<'s> Names<'s> {
 
     /// A stage of a proposal's route.
     pub fn stage(&self, world: &World, proposal: ProposalId, stage: StageId) -> &'s Stage {
-        let kind = self.source(world, proposal).kind;
-        &self.scenario.kinds[kind.idx()].route[stage.idx()]
+        let rules = self.scenario.version(world.proposals().version()[proposal.idx()]);
+        &rules.kinds[world.kind_of(proposal).idx()].route[stage.idx()]
     }
 
     /// The body that decides in a stage; `None` where time alone does.

@@ -13,7 +13,7 @@ use crate::world::work::cells::Team;
 use crate::world::work::position::Position;
 use folkmoot_base::dice::{Dice, Key, Purpose, Stream, axes};
 use folkmoot_base::math;
-use folkmoot_base::units::{GroupId, Money, PartyId, Point, Weight, distance_squared};
+use folkmoot_base::units::{GroupId, Money, PartyId, Point, VersionId, Weight, distance_squared};
 use std::mem::take;
 
 /// The replicate whose people everybody gets where people are fixed: one that no run has.
@@ -23,7 +23,9 @@ impl<'s> World<'s> {
     /// A world with nobody in it, until [`World::restart`] settles it.
     pub(crate) fn empty(scenario: &'s Scenario, replicate: u64) -> World<'s> {
         with_defaults!(World {
+            root: scenario,
             scenario,
+            version: VersionId(0),
             replicate,
             rng: Dice::new(scenario.seed, replicate),
             position: Position::new(scenario),
@@ -41,14 +43,14 @@ impl<'s> World<'s> {
     pub(crate) fn restart(&mut self, replicate: u64) {
         self.restart_open_proposals();
         *self = World {
-            rounds: take(&mut self.rounds).map(Rounds::restarted).or_else(|| Rounds::of(self.scenario)),
+            rounds: take(&mut self.rounds).map(Rounds::restarted).or_else(|| Rounds::of(self.root)),
             ..emptied!(self as World:
                 parties, proposals, finished_reads, events, arrivals, objections, funder_influence, concerns, exits,
                 capture_monitor, adversary, admission_queue, deadlocks, period_totals, instalments, cases, removals;
                 states, ideal_points, seats, elected_seats, delegates, drawn_panel, reading_queue, agendas, open_proposals,
                 stage_queues, review_shortlist, incumbents, participation,
                 pivot_buffers, treasury, stakes, teams, random_walks, sentiment;
-                ..World::empty(self.scenario, replicate))
+                ..World::empty(self.root, replicate))
         };
         self.init_run_state();
     }

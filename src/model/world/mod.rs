@@ -49,12 +49,17 @@ pub use work::cells::Team;
 use crate::event::Event;
 use crate::scenario::{Length, Scenario, Source};
 use folkmoot_base::dice::{Dice, Key, Purpose};
-use folkmoot_base::units::{KindId, PartyId, Point, ProposalId, Tick};
+use folkmoot_base::rules::Route;
+use folkmoot_base::units::{KindId, PartyId, Point, ProposalId, StageId, Tick, VersionId};
 
 /// The state of a run: members, seats, proposals, money and work.
 pub struct World<'s> {
     // The run: written in this file only.
+    /// What is run, with all its versions.
+    root: &'s Scenario,
+    /// The version in force.
     scenario: &'s Scenario,
+    version: VersionId,
     replicate: u64,
     rng: Dice,
     now: Tick,
@@ -115,7 +120,28 @@ pub struct World<'s> {
 impl<'s> World<'s> {
     /// What this is a run of.
     pub fn scenario(&self) -> &'s Scenario {
+        self.root
+    }
+
+    /// The version of the rules that is in force.
+    pub fn rules(&self) -> &'s Scenario {
         self.scenario
+    }
+
+    /// The number of that version.
+    pub fn version(&self) -> VersionId {
+        self.version
+    }
+
+    /// The route of a proposal: that of the version under which it entered, or was restarted.
+    #[inline]
+    pub fn route_of(&self, proposal: ProposalId) -> &'s Route {
+        &self.root.version(self.proposals.version[proposal.idx()]).kinds[self.kind_of(proposal).idx()].route
+    }
+
+    /// The row of [`Seats`] for a stage of a proposal's route.
+    pub fn stage_row_of(&self, proposal: ProposalId, stage: StageId) -> usize {
+        self.seats.row_in(self.proposals.version[proposal.idx()], self.proposals.source[proposal.idx()], stage)
     }
 
     /// The number of this replicate.
@@ -160,12 +186,12 @@ impl<'s> World<'s> {
 
     /// The kind of decision that a proposal asks for.
     pub fn kind_of(&self, proposal: ProposalId) -> KindId {
-        self.source_of(proposal).kind
+        self.root.sources[self.proposals.source[proposal.idx()].idx()].kind
     }
 
     /// The stream that a proposal came from.
     fn source_of(&self, proposal: ProposalId) -> &'s Source {
-        &self.scenario.sources[self.proposals.source[proposal.idx()].idx()]
+        &self.root.version(self.proposals.version[proposal.idx()]).sources[self.proposals.source[proposal.idx()].idx()]
     }
 
     /// Whether something that recurs from the start at this interval is due today.

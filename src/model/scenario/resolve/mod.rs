@@ -37,7 +37,7 @@ use super::key_examples::way_out;
 use super::problem::{Problem, Severity};
 use super::resource_demand::{Demand, MOST_RUNS};
 use super::result_tables::Tables;
-use super::{Scenario, Space, report};
+use super::{Scenario, Space, Versions, report};
 use durations::Clockwork;
 use folkmoot_base::rules::Defect;
 use folkmoot_base::units::{Clock, MAX_AXES, Point, Ratio, Ticks};
@@ -138,6 +138,7 @@ impl Resolver<'_, '_> {
             sources,
             kinds,
             resolved: String::new(),
+            versions: Versions::default(),
         }
     }
 

@@ -83,11 +83,17 @@ impl World<'_> {
             applicant.n_open += 1;
         }
         self.states[self.proposals.slot[proposal.idx()].idx()].is_admitted = true;
-        match route::begin(&self.scenario.kinds[kind.idx()].route, self.proposals.cost[proposal.idx()]) {
+        self.enter_route(proposal);
+        true
+    }
+
+    /// A proposal begins the route that is in force this morning.
+    pub(super) fn enter_route(&mut self, proposal: ProposalId) {
+        self.proposals.version[proposal.idx()] = self.root.route_version(self.version, self.kind_of(proposal));
+        match route::begin(self.route_of(proposal), self.proposals.cost[proposal.idx()]) {
             Step::Enter(stage) => self.stage_queues.join(proposal, stage, self.now),
             _ => self.open_proposals.accept(proposal),
         }
-        true
     }
 
     /// `None` where nobody counts.

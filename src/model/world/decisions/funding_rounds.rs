@@ -7,7 +7,7 @@ use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
 use folkmoot_base::rules::choice::{Choice, Slate};
 use folkmoot_base::rules::round::{Request, Table};
 use folkmoot_base::rules::{Mechanism, Round, Rule};
-use folkmoot_base::units::{BodyId, Money, Tick};
+use folkmoot_base::units::{BodyId, KindId, Money, Tick, VersionId};
 
 /// What is decided together, and who waits for it. Kept for its buffers.
 #[derive(Clone, Debug, Default)]
@@ -23,7 +23,7 @@ pub(in crate::world) struct Rounds {
 impl Rounds {
     /// For a scenario in which anything is decided together; `None` for others.
     pub fn of(scenario: &Scenario) -> Option<Box<Rounds>> {
-        let mut stages = scenario.kinds.iter().flat_map(|kind| &kind.route);
+        let mut stages = scenario.all_versions().flat_map(|(.., rules)| &rules.kinds).flat_map(|kind| &kind.route);
         stages.any(|stage| stage.mechanism.is_joint()).then(Box::default)
     }
 
@@ -36,21 +36,24 @@ impl Rounds {
 }
 
 impl World<'_> {
-    /// Decides the rounds that end this morning: each stage of each kind of decision is a round of its own. Whether a proposal is
+    /// Decides the rounds that end this morning: each stage of each route is a round of its own. Whether a proposal is
     /// chosen is told to its rule, which has its word on it like any other.
     pub(in crate::world) fn close_funding_rounds(&mut self) {
         let Some(mut rounds) = self.rounds.take() else { return };
         if std::mem::replace(&mut rounds.promised_at, self.now) != self.now {
             rounds.promised_money = Money(0);
         }
-        for (kind, of) in self.scenario.kinds.iter().enumerate() {
+        let root = self.root;
+        let kinds =
+            root.all_versions().flat_map(|(version, _, rules)| (0..).map(move |kind| (version, KindId(kind))).zip(&rules.kinds));
+        for (route, of) in kinds.filter(|((version, kind), _)| root.route_version(*version, *kind) == *version) {
             for (stage, rule) in (0_u8..).zip(&of.route) {
                 if let Mechanism::Round(rule) = &rule.mechanism {
-                    if self.gather_waiting_proposals(rule, (kind, stage), &mut rounds.waiting_proposals) {
+                    if self.gather_waiting_proposals(rule, (route, stage), &mut rounds.waiting_proposals) {
                         self.allocate_round_funds(rule, &mut rounds);
                     }
                 } else if let Mechanism::Choice(rule) = &rule.mechanism
-                    && self.gather_waiting_proposals(rule, (kind, stage), &mut rounds.waiting_proposals)
+                    && self.gather_waiting_proposals(rule, (route, stage), &mut rounds.waiting_proposals)
                 {
                     self.choose_per_body(rule, &mut rounds);
                 }
@@ -60,13 +63,18 @@ impl World<'_> {
     }
 
     /// Finds those who have waited in a stage for this morning, the oldest first; `false` if there are none.
-    fn gather_waiting_proposals(&self, rule: &dyn Rule, (kind, stage): (usize, u8), waiting: &mut Vec<Slot>) -> bool {
+    fn gather_waiting_proposals(
+        &self,
+        rule: &dyn Rule,
+        (route, stage): ((VersionId, KindId), u8),
+        waiting: &mut Vec<Slot>,
+    ) -> bool {
         waiting.clear();
         waiting.extend(self.open_proposals.open().iter().copied().filter(|slot| {
             let state = &self.states[slot.idx()];
             let here =
                 state.stage_state.live && state.stage_state.stage.0 == stage && rule.ends(state.stage_state.opened) <= self.now;
-            here && self.kind_of(state.proposal).idx() == kind
+            here && (self.proposals.version[state.proposal.idx()], self.kind_of(state.proposal)) == route
         }));
         waiting.sort_unstable_by_key(|slot| self.states[slot.idx()].proposal);
         !waiting.is_empty()

@@ -252,7 +252,7 @@ impl World<'_> {
         let state = &self.states[slot.idx()];
         let Some(body) = self.seats.row(state.stage_state.row).body.filter(|_| !self.pivot_buffers.disabled) else { return };
         let at = state.proposal.idx();
-        let route = &self.scenario.kinds[self.kind_of(state.proposal).idx()].route;
+        let route = self.route_of(state.proposal);
         let fate = |ending| {
             let (cost, revisions) = (self.proposals.cost[at], self.proposals.revisions[at]);
             match route::advance(route, state.stage_state.stage, ending, cost, revisions) {

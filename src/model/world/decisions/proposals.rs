@@ -4,13 +4,15 @@ use crate::event::Outcome;
 use crate::world::columns::columns;
 use crate::world::decisions::{motions::Subject, slot::Slot};
 use folkmoot_base::dice::Lineage;
-use folkmoot_base::units::{Money, PartyId, Point, SourceId, Tick};
+use folkmoot_base::units::{Money, PartyId, Point, SourceId, Tick, VersionId};
 
 columns! {
     /// One row per proposal, by [`folkmoot_base::units::ProposalId`].
     Proposals {
         /// The stream it came from.
         source: SourceId,
+        /// The first version of the rules with the route that it follows.
+        version: VersionId,
         /// Address of its dice.
         lineage: Lineage,
         /// Which of its source's ideas it is, from 0, those that were kept back among them: the same under every rule.

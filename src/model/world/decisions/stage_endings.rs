@@ -10,7 +10,7 @@ use crate::world::decisions::stage_state::{StageState, end_of};
 use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
 use folkmoot_base::rules::route::{self, Ending, Stage, Step};
 use folkmoot_base::rules::{Asks, Facts, GroupFacts, Mechanism, Memory, Setting};
-use folkmoot_base::units::{ProposalId, SourceId, StageId, Tick, Ticks};
+use folkmoot_base::units::{ProposalId, StageId, Tick, Ticks};
 
 /// What a revision leaves of a proposal's course step on each axis.
 const REVISION_STEP_FACTOR: f64 = 0.5;
@@ -57,7 +57,7 @@ impl<'s> World<'s> {
     /// The stage of the route that a standing is in.
     pub(in crate::world) fn stage(&self, slot: Slot) -> &'s Stage {
         let ProposalState { proposal, stage_state: StageState { stage, .. }, .. } = self.states[slot.idx()];
-        &self.scenario.kinds[self.kind_of(proposal).idx()].route[stage.idx()]
+        &self.route_of(proposal)[stage.idx()]
     }
 
     /// The stage that is open for a proposal, or the last that was.
@@ -110,7 +110,7 @@ impl<'s> World<'s> {
     /// What the rule may know of an open stage.
     pub(in crate::world) fn facts<'g>(&self, state: &ProposalState, groups: &'g [GroupFacts]) -> Facts<'g> {
         let stage_state = &state.stage_state;
-        let (at, row) = (state.proposal.idx(), self.kind_stage_row(state.proposal, stage_state.stage));
+        let (at, row) = (state.proposal.idx(), self.seats.shared_row(stage_state.row));
         Facts {
             elapsed: self.now.since(stage_state.opened),
             electorate: stage_state.electorate,
@@ -171,7 +171,7 @@ impl<'s> World<'s> {
         state.readers.act.fill(StageAction::None);
         self.events.push(Event::StageEnded(proposal, stage_id, ending));
         let at = proposal.idx();
-        let source = &self.scenario.sources[self.proposals.source[at].idx()];
+        let source = self.source_of(proposal);
         let is_asked = stage.mechanism.asks() != Asks::Nothing;
         if let Some(body) = self.states[slot.idx()].audience.filter(|_| is_asked && ending == Ending::Pass) {
             self.announce_passed_proposal(slot, body, stage.at_meeting);
@@ -197,8 +197,7 @@ impl<'s> World<'s> {
     fn advance_on_route(&mut self, slot: Slot, (stage_id, ending): (StageId, Ending), next: Tick) {
         let proposal = self.states[slot.idx()].proposal;
         let at = proposal.idx();
-        let source = &self.scenario.sources[self.proposals.source[at].idx()];
-        let route = &self.scenario.kinds[source.kind.idx()].route;
+        let route = self.route_of(proposal);
         let step = route::advance(route, stage_id, ending, self.proposals.cost[at], self.proposals.revisions[at]);
         if matches!(step, Step::Enter(_) | Step::Escalate(_) | Step::Revise(..)) {
             self.save_reading_progress(slot);
@@ -230,10 +229,8 @@ impl<'s> World<'s> {
         }
     }
 
-    /// The row that stands for a stage of a proposal's kind, whoever proposes.
+    /// The row that stands for a stage of a proposal's kind, whoever proposes and in whichever version.
     pub(in crate::world) fn kind_stage_row(&self, proposal: ProposalId, stage: StageId) -> usize {
-        let kind = self.kind_of(proposal);
-        let first = self.scenario.sources.iter().position(|source| source.kind == kind).expect("some source proposes this kind");
-        self.seats.row_of(SourceId::at(first), stage)
+        self.seats.shared_row(self.stage_row_of(proposal, stage))
     }
 }

@@ -14,8 +14,8 @@ impl World<'_> {
     /// Opens a stage this morning.
     pub(in crate::world) fn open_stage(&mut self, proposal: ProposalId, stage_id: StageId) {
         let slot = self.proposals.slot[proposal.idx()];
-        let row_idx = self.seats.row_of(self.proposals.source[proposal.idx()], stage_id);
-        let stage = &self.scenario.kinds[self.kind_of(proposal).idx()].route[stage_id.idx()];
+        let row_idx = self.stage_row_of(proposal, stage_id);
+        let stage = &self.route_of(proposal)[stage_id.idx()];
         self.states[slot.idx()].stage_state.open((stage_id, stage), &self.seats, row_idx, self.now);
         self.events.push(Event::StageOpened(proposal, stage_id));
         if stage.mechanism.asks() != Asks::Nothing {

@@ -56,7 +56,7 @@ impl World<'_> {
     /// Between two ticks: proposals that a stage has not let in, because it was full or their period has not begun.
     pub fn queued(&self) -> impl Iterator<Item = (ProposalId, StageId)> {
         let is_held = |opening: &&ScheduledOpening| {
-            let stage = &self.scenario.kinds[self.kind_of(opening.proposal).idx()].route[opening.stage.idx()];
+            let stage = &self.route_of(opening.proposal)[opening.stage.idx()];
             opening.opens_at < self.now || opening.has_assigned_period && stage.one_per.is_some()
         };
         self.stage_queues.openings.iter().filter(is_held).map(|opening| (opening.proposal, opening.stage))
@@ -81,8 +81,7 @@ impl World<'_> {
     /// Whether a proposal that is due may enter its stage now. One that is given a later period waits for that.
     fn may_enter_stage(&mut self, opening: usize) -> bool {
         let asked = self.stage_queues.openings[opening];
-        let kind = self.kind_of(asked.proposal);
-        let stage = &self.scenario.kinds[kind.idx()].route[asked.stage.idx()];
+        let stage = &self.route_of(asked.proposal)[asked.stage.idx()];
         if let Some(period) = stage.one_per.filter(|_| !asked.has_assigned_period) {
             // Periods are counted for a stage of a kind, whoever proposes.
             let row = self.kind_stage_row(asked.proposal, asked.stage);
@@ -99,10 +98,8 @@ impl World<'_> {
 
     /// Proposals of the same kind in the same stage.
     fn n_in_stage(&self, proposal: ProposalId, stage: StageId) -> usize {
-        let kind = self.kind_of(proposal);
-        let there = self.open_proposals.open().iter().map(|slot| &self.states[slot.idx()]);
-        there
-            .filter(|state| state.stage_state.live && state.stage_state.stage == stage && self.kind_of(state.proposal) == kind)
-            .count()
+        let row = self.kind_stage_row(proposal, stage);
+        let there = self.open_proposals.open().iter().map(|slot| self.stage_state(*slot));
+        there.filter(|state| state.live && self.seats.shared_row(state.row) == row).count()
     }
 }

@@ -208,6 +208,7 @@ impl World<'_> {
 
         let table = &mut self.proposals;
         table.source.push(idea.source);
+        table.version.push(self.root.route_version(self.version, source.kind));
         table.lineage.push(idea.lineage);
         table.arrival.push(idea.arrival_number);
         table.proposer.push(idea.proposer);

@@ -27,8 +27,12 @@ impl Delegates {
     /// Draws who trusts whom.
     pub fn restart(&mut self, scenario: &Scenario, dice: &Dice) {
         *self = Delegates { by_kind: take_each(&mut self.by_kind, scenario.kinds.len()) };
-        for (kind, delegates) in scenario.kinds.iter().zip(&mut self.by_kind) {
-            if kind.route.iter().all(|stage| stage.mechanism.delegation().is_none()) {
+        for (at, (kind, delegates)) in scenario.kinds.iter().zip(&mut self.by_kind).enumerate() {
+            if scenario
+                .all_versions()
+                .flat_map(|(.., rules)| &rules.kinds[at].route)
+                .all(|stage| stage.mechanism.delegation().is_none())
+            {
                 continue;
             }
             let key = Key::of(&kind.name);

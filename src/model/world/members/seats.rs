@@ -1,14 +1,15 @@
 //! Who sits in which body, and what each seat weighs in each stage.
 
-use crate::reuse::{ReusableBuffer, take_each};
+use crate::reuse::take_each;
 use crate::scenario::{Group, Scenario};
 use crate::world::Parties;
+use crate::world::members::row_layout::{Electorate, RowLayout, RowSpec};
 use crate::world::members::seat_run::SeatRun;
 use crate::world::members::weight_snapshots::{WeightSnapshots, WeightTable};
 use folkmoot_base::rules::federation::{Federation, Party};
 use folkmoot_base::rules::weight::{Basis, Totals};
-use folkmoot_base::rules::{GroupFacts, Side, Stage, Vote, Weighting};
-use folkmoot_base::units::{BodyId, GroupId, PartyId, SourceId, StageId, Weight};
+use folkmoot_base::rules::{GroupFacts, Side, Vote, Weighting};
+use folkmoot_base::units::{BodyId, GroupId, PartyId, SourceId, StageId, VersionId, Weight};
 use std::sync::Arc;
 
 /// A stage as it applies to the proposals of one source.
@@ -18,8 +19,6 @@ pub struct StageRow {
     pub body: Option<BodyId>,
     /// Seats of the body that take part.
     pub seats: u32,
-    /// How they are weighed, whether the first has the only say, and who chairs: rows of a body that agree in these are the same.
-    weighting_key: (Weighting, bool, Option<GroupId>),
     /// Which weights are those of their holders.
     weight_table_idx: usize,
     /// All seats with their weight.
@@ -32,10 +31,10 @@ pub struct StageRow {
 #[derive(Clone, Debug, Default)]
 pub struct Seats {
     seat_runs_by_body: Vec<Vec<SeatRun>>,
-    first_row_by_source: Vec<usize>,
+    layout: RowLayout,
+    rules_version: u16,
     stage_rows: Vec<StageRow>,
     snapshots: WeightSnapshots,
-    n_weight_tables: usize,
     version: u64,
     /// By body and seat: whether it is empty; no entries where all are held.
     is_vacant: Vec<Vec<bool>>,
@@ -100,24 +99,42 @@ impl Seats {
         self.runs(body).iter().find(|run| run.parties().contains(&party.idx())).map(|run| run.seat + party.0 - run.first.0)
     }
 
-    /// Nobody holds a seat by election any more, and nothing is laid out.
+    /// Everybody holds a seat, version 0 is in force, and nothing is weighed yet.
     pub(in crate::world) fn restart(&mut self, scenario: &Scenario) {
         let n_bodies = scenario.bodies.len();
         self.snapshots.forget();
         *self = Seats {
             seat_runs_by_body: take_each(&mut self.seat_runs_by_body, n_bodies),
-            first_row_by_source: self.first_row_by_source.emptied(),
-            // Laying out writes every field of a row.
+            layout: if self.layout.is_empty() { RowLayout::of(scenario) } else { std::mem::take(&mut self.layout) },
+            // Weighing writes every field of a row.
             stage_rows: std::mem::take(&mut self.stage_rows),
             snapshots: std::mem::take(&mut self.snapshots),
             is_vacant: take_each(&mut self.is_vacant, n_bodies),
             ..Seats::default()
         };
+        for (runs, body) in self.seat_runs_by_body.iter_mut().zip(&scenario.bodies) {
+            let mut seat = 0;
+            for group in &body.groups {
+                let Group { first, count: len, .. } = scenario.groups[group.idx()];
+                runs.push(SeatRun { group: group.idx(), first, len, seat });
+                seat += len;
+            }
+        }
     }
 
-    /// The row of a stage for a source.
+    /// The row of a stage for a source, in the version in force.
     pub fn row_of(&self, source: SourceId, stage: StageId) -> usize {
-        self.first_row_by_source[source.idx()] + stage.idx()
+        self.row_in(VersionId(self.rules_version), source, stage)
+    }
+
+    /// The row of a stage for a source, in some version.
+    pub fn row_in(&self, version: VersionId, source: SourceId, stage: StageId) -> usize {
+        self.layout.row_of(version, source, stage)
+    }
+
+    /// The row that stands for all rows of a stage of the same kind and name.
+    pub(in crate::world) fn shared_row(&self, row: usize) -> usize {
+        self.layout.rows[row].shared_row
     }
 
     /// A row.
@@ -153,73 +170,54 @@ impl Seats {
         self.stage_rows.len()
     }
 
-    /// Lays out bodies and stages for the parties that are still there.
+    /// Weighs the seats of every row anew, for those who hold them now.
     pub(in crate::world) fn rebuild_stage_rows(&mut self, scenario: &Scenario, parties: &Parties) {
         self.version += 1;
-        self.seat_runs_by_body.resize_with(scenario.bodies.len(), Vec::new);
-        for (runs, body) in self.seat_runs_by_body.iter_mut().zip(&scenario.bodies) {
-            runs.clear();
-            let mut seat = 0;
-            for group in &body.groups {
-                let Group { first, count: len, .. } = scenario.groups[group.idx()];
-                runs.push(SeatRun { group: group.idx(), first, len, seat });
-                seat += len;
+        let empty = || StageRow { body: None, seats: 0, weight_table_idx: 0, electorate: Side::default(), groups: Vec::new() };
+        self.stage_rows.resize_with(self.layout.rows.len(), empty);
+        let mut n_weight_tables = 0;
+        for at in 0..self.layout.rows.len() {
+            let RowSpec { electorate, same_electorate_as, .. } = self.layout.rows[at];
+            if same_electorate_as < at {
+                let (done, rest) = self.stage_rows.split_at_mut(at);
+                rest[0].copy_from(&done[same_electorate_as]);
+            } else {
+                self.stage_rows[at].weight_table_idx = n_weight_tables;
+                n_weight_tables += 1;
+                self.weigh_row(scenario, at, electorate, parties);
             }
         }
-        self.first_row_by_source.clear();
-        self.n_weight_tables = 0;
-        let mut used = 0;
-        for source in &scenario.sources {
-            self.first_row_by_source.push(used);
-            for stage in &scenario.kinds[source.kind.idx()].route {
-                self.add_stage_row(scenario, used, stage.decider.body(source.body), stage, parties);
-                used += 1;
-            }
-        }
-        self.stage_rows.truncate(used);
     }
 
-    fn add_stage_row(&mut self, scenario: &Scenario, at: usize, body: Option<BodyId>, stage: &Stage, parties: &Parties) {
-        let rules = body.map(|body| &scenario.bodies[body.idx()]);
-        let (federation, drawn) = rules.map_or((None, false), |body| (body.federation.as_ref(), body.drawn.is_some()));
-        let weighting_key = (stage.mechanism.weighting(), stage.mechanism.is_alone() && !drawn, stage.chair);
-        if at == self.stage_rows.len() {
-            let (electorate, groups) = (Side::default(), Vec::new());
-            self.stage_rows.push(StageRow { body, seats: 0, weighting_key, weight_table_idx: 0, electorate, groups });
-        }
-        let (done, rest) = self.stage_rows.split_at_mut(at);
-        let row = &mut rest[0];
-        if let Some(same) = done.iter().find(|row| (row.body, row.weighting_key) == (body, weighting_key)) {
-            row.copy_from(same);
-            return;
-        }
+    fn weigh_row(&mut self, scenario: &Scenario, at: usize, electorate: Electorate, parties: &Parties) {
+        let Electorate { body, weighting, is_alone, chair } = electorate;
         let roll = BodySeats::for_body(&self.seat_runs_by_body, &self.is_vacant, body, &parties.active);
-        (row.body, row.weighting_key, row.weight_table_idx) = (body, weighting_key, self.n_weight_tables);
-        self.n_weight_tables += 1;
         let table = self.snapshots.draft(roll.seat_runs);
-        fill_seat_weights(table, roll, weighting_key.0, (parties, scenario.per_hundredth));
-        if let Some(federation) = federation {
+        fill_seat_weights(table, roll, weighting, (parties, scenario.per_hundredth));
+        if let Some(federation) = body.and_then(|body| scenario.bodies[body.idx()].federation.as_ref()) {
             apportion_group_votes(table, roll, federation);
         }
         let total: Weight = table.all().iter().copied().sum();
-        table.all().iter_mut().for_each(|weight| *weight = weighting_key.0.capped(*weight, total));
-        if let Some(chair) = stage.chair.and_then(|group| roll.first_holder(group)) {
+        table.all().iter_mut().for_each(|weight| *weight = weighting.capped(*weight, total));
+        if let Some(chair) = chair.and_then(|group| roll.first_holder(group)) {
             table.of_mut(chair..chair + 1)[0] += Vote::CASTING_WEIGHT;
         }
-        row.count_held_seats(roll, table);
+        let row = &mut self.stage_rows[at];
+        row.body = body;
+        row.count_held_seats(roll, table, is_alone);
         self.snapshots.adopt(row.weight_table_idx, roll.seats().filter_map(|(_, _, holder)| holder), parties.group.len());
     }
 }
 
 impl StageRow {
     /// Counts the seats that are held.
-    fn count_held_seats(&mut self, roll: BodySeats, table: &WeightTable) {
+    fn count_held_seats(&mut self, roll: BodySeats, table: &WeightTable, is_alone: bool) {
         self.groups.clear();
         self.groups.resize(roll.seat_runs.len(), GroupFacts::default());
         self.electorate = Side::default();
         self.seats = 0;
         for (seat, idx, holder) in roll.seats() {
-            let taken = self.weighting_key.1 && self.electorate.seats == 1;
+            let taken = is_alone && self.electorate.seats == 1;
             if let Some(holder) = holder.filter(|_| !taken) {
                 let weight = table[holder];
                 self.electorate.add(weight);
@@ -233,9 +231,8 @@ impl StageRow {
 
     /// Another row of the same body, weighed in the same way.
     fn copy_from(&mut self, same: &StageRow) {
-        let StageRow { body, seats, weighting_key, weight_table_idx, electorate, groups } = same;
-        (self.body, self.seats, self.weighting_key, self.weight_table_idx, self.electorate) =
-            (*body, *seats, *weighting_key, *weight_table_idx, *electorate);
+        let StageRow { body, seats, weight_table_idx, electorate, groups } = same;
+        (self.body, self.seats, self.weight_table_idx, self.electorate) = (*body, *seats, *weight_table_idx, *electorate);
         self.groups.clone_from(groups);
     }
 }

@@ -129,7 +129,7 @@ impl World<'_> {
     pub(in crate::world) fn settle_stakes(&mut self, proposal: ProposalId, stage: Option<StageId>, is_right: bool) {
         let asked = |stake: &Stake| stake.proposal == proposal && stage.is_none_or(|stage| stake.stage == stage);
         while let Some(stage) = self.stakes.held.iter().find(|stake| asked(stake)).map(|stake| stake.stage) {
-            let kind = self.kind_of(proposal);
+            let route = self.route_of(proposal);
             let World { stakes, parties, events, .. } = self;
             let Stakes { held, settled_answers, forfeited, .. } = stakes;
             settled_answers.clear();
@@ -144,7 +144,7 @@ impl World<'_> {
             let money = |units: u128| Money(u64::try_from(units).expect("no more than was staked"));
             let staked: Money = settled_answers.iter().map(|entry| money(entry.bond)).sum();
             let mut paid = Money(0);
-            if let Mechanism::Dispute(rule) = &self.scenario.kinds[kind.idx()].route[stage.idx()].mechanism {
+            if let Mechanism::Dispute(rule) = &route[stage.idx()].mechanism {
                 rule.settle(settled_answers, is_right, |who, amount| {
                     let amount = money(amount);
                     parties.credit_balance(PartyId(who), amount);

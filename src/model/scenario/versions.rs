@@ -1,0 +1,86 @@
+//! Versions of a rule set: one for each set of changes that can be in force together. All are resolved before a run.
+//!
+//! Every version is a whole [`Scenario`] with the same groups, bodies, cells, streams and kinds, so their ids hold in all.
+
+use super::Scenario;
+use folkmoot_base::rules::Stage;
+use folkmoot_base::units::{ChangeId, KindId, VersionId};
+
+/// A set of changes.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct ChangeSet(pub(crate) u64);
+
+impl ChangeSet {
+    /// Returns whether a change is in the set.
+    pub fn contains(self, change: ChangeId) -> bool {
+        self.0 >> change.0 & 1 == 1
+    }
+
+    /// Returns the set with or without a change.
+    #[must_use]
+    pub fn with(self, change: ChangeId, is_in: bool) -> ChangeSet {
+        ChangeSet(self.0 & !(1 << change.0) | u64::from(is_in) << change.0)
+    }
+
+    /// Returns the changes in the set, in the order of the file.
+    pub fn iter(self) -> impl Iterator<Item = ChangeId> + Clone {
+        (0..u64::BITS as usize).map(ChangeId::at).filter(move |change| self.contains(*change))
+    }
+}
+
+/// The versions of a rule set beyond version 0. Read them through [`Scenario::version`] and [`Scenario::all_versions`].
+#[derive(Clone, Debug, Default)]
+pub struct Versions {
+    edited: Vec<(ChangeSet, Scenario)>,
+    /// By version and kind: the first version with the same route.
+    first_with_route: Vec<VersionId>,
+}
+
+impl Scenario {
+    /// Returns the rules of a version. Only version 0, the scenario itself, lists members by name and has versions of its own.
+    #[inline]
+    pub fn version(&self, version: VersionId) -> &Scenario {
+        version.idx().checked_sub(1).map_or(self, |at| &self.versions.edited[at].1)
+    }
+
+    /// Returns every version with the changes whose edits it has, version 0 first.
+    pub fn all_versions(&self) -> impl Iterator<Item = (VersionId, ChangeSet, &Scenario)> + Clone {
+        let edited = self.versions.edited.iter().map(|(changes, rules)| (*changes, rules));
+        let all = std::iter::once((ChangeSet::default(), self)).chain(edited);
+        all.enumerate().map(|(at, (changes, rules))| (VersionId::at(at), changes, rules))
+    }
+
+    /// Returns every stage that any version has, once for each kind and name: by kind, those of version 0 first.
+    pub fn all_stages(&self) -> Vec<(KindId, &Stage)> {
+        let mut stages: Vec<(KindId, &Stage)> = Vec::new();
+        for kind in (0..self.kinds.len()).map(KindId::at) {
+            let first = stages.len();
+            for stage in self.all_versions().flat_map(|(.., rules)| &rules.kinds[kind.idx()].route) {
+                if stages[first..].iter().all(|(_, known)| known.name != stage.name) {
+                    stages.push((kind, stage));
+                }
+            }
+        }
+        stages
+    }
+
+    /// Returns the first version in which a kind has the same route, for the same proposers, as in this one.
+    #[inline]
+    pub(crate) fn route_version(&self, version: VersionId, kind: KindId) -> VersionId {
+        if version.0 == 0 { version } else { self.versions.first_with_route[version.idx() * self.kinds.len() + kind.idx()] }
+    }
+
+    /// Gives the scenario its other versions.
+    pub(super) fn set_versions(&mut self, edited: Vec<(ChangeSet, Scenario)>) {
+        self.versions.edited = edited;
+        let first_with_route = |rules: &Scenario, kind: usize| {
+            let is_same = |other: &Scenario| {
+                let mut sources = other.sources.iter().zip(&rules.sources).filter(|(source, _)| source.kind.idx() == kind);
+                other.kinds[kind].route == rules.kinds[kind].route && sources.all(|(a, b)| (a.body, a.pays) == (b.body, b.pays))
+            };
+            self.all_versions().find(|(.., other)| is_same(other)).map_or(VersionId(0), |(version, ..)| version)
+        };
+        let table = self.all_versions().flat_map(|(.., rules)| (0..self.kinds.len()).map(move |kind| (rules, kind)));
+        self.versions.first_with_route = table.map(|(rules, kind)| first_with_route(rules, kind)).collect();
+    }
+}

@@ -1,0 +1,73 @@
+//! Numbers the stage rows: one for each source and each stage of each distinct route that its kind has in any version. The numbers
+//! never move during a run.
+
+use crate::scenario::Scenario;
+use folkmoot_base::rules::Weighting;
+use folkmoot_base::units::{BodyId, GroupId, KindId, SourceId, StageId, VersionId};
+use std::collections::BTreeMap;
+
+/// Who decides in a row, and how the seats are weighed. Rows that agree in this have the same electorate.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) struct Electorate {
+    pub body: Option<BodyId>,
+    pub weighting: Weighting,
+    /// Whether the first seat has the only say.
+    pub is_alone: bool,
+    pub chair: Option<GroupId>,
+}
+
+/// What is fixed about a row.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct RowSpec {
+    pub electorate: Electorate,
+    /// The first row with the same electorate.
+    pub same_electorate_as: usize,
+    /// The first row of a stage of the same kind and name, whoever proposes and in whichever version.
+    pub shared_row: usize,
+}
+
+/// The rows of a scenario.
+#[derive(Clone, Debug, Default)]
+pub(super) struct RowLayout {
+    n_sources: usize,
+    /// By version and source.
+    first_rows: Vec<usize>,
+    pub rows: Vec<RowSpec>,
+}
+
+impl RowLayout {
+    pub fn of(scenario: &Scenario) -> RowLayout {
+        let mut layout = RowLayout { n_sources: scenario.sources.len(), ..RowLayout::default() };
+        let mut electorates: Vec<(Electorate, usize)> = Vec::new();
+        let mut shared_rows: BTreeMap<(KindId, &str), usize> = BTreeMap::new();
+        for (version, _, rules) in scenario.all_versions() {
+            for (at, source) in rules.sources.iter().enumerate() {
+                let first = scenario.route_version(version, source.kind);
+                if first != version {
+                    layout.first_rows.push(layout.row_of(first, SourceId::at(at), StageId(0)));
+                    continue;
+                }
+                layout.first_rows.push(layout.rows.len());
+                for stage in &rules.kinds[source.kind.idx()].route {
+                    let (row, body) = (layout.rows.len(), stage.decider.body(source.body));
+                    let is_alone = stage.mechanism.is_alone() && body.is_none_or(|body| rules.bodies[body.idx()].drawn.is_none());
+                    let electorate = Electorate { body, weighting: stage.mechanism.weighting(), is_alone, chair: stage.chair };
+                    let same = electorates.iter().find(|(known, _)| *known == electorate).map(|(_, row)| *row);
+                    electorates.extend(same.is_none().then_some((electorate, row)));
+                    let shared_row = *shared_rows.entry((source.kind, &stage.name)).or_insert(row);
+                    layout.rows.push(RowSpec { electorate, same_electorate_as: same.unwrap_or(row), shared_row });
+                }
+            }
+        }
+        layout
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.first_rows.is_empty()
+    }
+
+    #[inline]
+    pub fn row_of(&self, version: VersionId, source: SourceId, stage: StageId) -> usize {
+        self.first_rows[version.idx() * self.n_sources + source.idx()] + stage.idx()
+    }
+}
