@@ -76,6 +76,7 @@ impl<'s> Simulation<'s> {
         self.world.advance_cell_work();
         self.run_exit_phase();
         self.world.update_deadlocks();
+        self.world.review_day();
         self.world.detect_capture();
         self.assert_invariants();
         self.world.end_tick();
@@ -93,6 +94,7 @@ impl<'s> Simulation<'s> {
     }
 
     fn run_arrival_phase(&mut self) {
+        self.world.evolve();
         self.hold_recall_votes();
         self.hold_elections();
         self.world.pay_in_due_tranches();

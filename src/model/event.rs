@@ -7,7 +7,7 @@ use folkmoot_base::rules::choice::Mark;
 use folkmoot_base::rules::dual_governance::machine::State;
 use folkmoot_base::rules::optimistic::Ground;
 use folkmoot_base::rules::route::Ending;
-use folkmoot_base::units::{BodyId, CellId, GroupId, Money, PartyId, ProposalId, SourceId, StageId};
+use folkmoot_base::units::{BodyId, CellId, ChangeId, GroupId, Money, PartyId, ProposalId, SourceId, StageId};
 use serde::Serialize;
 
 /// How a ballot was cast.
@@ -55,6 +55,39 @@ pub enum Reason {
     Expelled,
     /// It was dismissed as a sanction.
     Dismissed,
+    /// It left for personal reasons.
+    Turnover,
+    /// A change sent it away.
+    Planned,
+}
+
+impl Reason {
+    /// Returns whether others take a departure as a verdict on the organisation. Only those spread, and count among `exits`.
+    pub fn counts_as_exit(self) -> bool {
+        !matches!(self, Reason::Dismissed | Reason::Turnover)
+    }
+}
+
+/// A number that a condition of a change reads.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Indicator {
+    /// Thefts discovered lately.
+    TheftsFound,
+    /// Those, and proposals stopped amid an accusation or a warning.
+    Suspected,
+    /// Work and purchases completed lately.
+    Completed,
+    /// Members who left lately.
+    Exits,
+    /// Median days to a decision lately.
+    DelayDays,
+    /// Open proposals.
+    Backlog,
+    /// Days for which the money lasts.
+    RunwayDays,
+    /// Members who are there.
+    Members,
 }
 
 /// Why a case is opened against a member; the strongest first.
@@ -193,6 +226,28 @@ pub enum Event {
     Checked(ProposalId),
     /// One of its instalments was paid.
     Released(ProposalId, Money),
-    /// Its remaining instalments were cancelled, which freed this much.
+    /// Its remaining instalments, or its work when its cell closed, were cancelled, which freed this much.
     Cancelled(ProposalId, Money),
+    /// A condition that triggers a change today read this value.
+    Observed(ChangeId, Indicator, f64),
+    /// A survey was held for a change: members who were unhappy, and members who answered.
+    Surveyed(ChangeId, u32, u32),
+    /// A change came into force, or returned after a late confirmation.
+    ChangeBegan(ChangeId),
+    /// A temporary change ended.
+    ChangeExpired(ChangeId),
+    /// A temporary change was made permanent.
+    ChangeConfirmed(ChangeId),
+    /// It began its route again, under other rules.
+    Restarted(ProposalId),
+    /// A newcomer joined.
+    Joined(PartyId),
+    /// A member moved to another cell, where it is the second party.
+    Transferred(PartyId, PartyId),
+    /// A cell formed.
+    CellOpened(CellId),
+    /// A cell closed.
+    CellClosed(CellId),
+    /// A shock destroyed this much money.
+    MoneyLost(Money),
 }

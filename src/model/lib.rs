@@ -1,6 +1,7 @@
 //! The model of an organisation, its rules and members, and the simulation engine. Nothing here runs several organisations at
 //! once, writes files or draws plots.
 
+mod edits;
 mod reuse;
 
 pub mod scenario;

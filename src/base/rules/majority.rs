@@ -97,7 +97,7 @@ impl Majority {
     }
 
     /// Returns the share that it requires.
-    pub(super) fn share(&self) -> Ratio {
+    pub fn share(&self) -> Ratio {
         match *self {
             Majority::Half => Ratio::HALF,
             Majority::Above(share) | Majority::AboveOfCast(share) | Majority::AboveOfAll(share) => share,

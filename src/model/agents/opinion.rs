@@ -41,7 +41,7 @@ impl Opinion {
         Opinion {
             course: crowd.stake * sight.course_gain,
             risk: -crowd.rho * sight.risk,
-            own: crowd.own_benefit,
+            own: crowd.own_benefit + sight.say_gain,
             merit: evidence.merit + (1.0 - evidence.grasp) * sight.trust - evidence.unease,
             loss: evidence.loss,
             strain: -sight.strain,
@@ -88,7 +88,7 @@ mod tests {
 
     fn opinion(evidence: Evidence) -> Opinion {
         let crowd = Crowd { tolerance: 0.0, stake: 1.0, rho: 0.5, own_benefit: 0.25, leads: false, trust: 0.8 };
-        Opinion::of(&crowd, &Sight { course_gain: -0.1, risk: 0.4, trust: 0.8, evidence, strain: 0.0 })
+        Opinion::of(&crowd, &Sight { course_gain: -0.1, risk: 0.4, trust: 0.8, evidence, strain: 0.0, say_gain: 0.0 })
     }
 
     #[test]

@@ -9,12 +9,14 @@
 //! ```
 
 pub mod ambush;
+pub mod amend;
 pub mod back_off;
 pub mod below_limit;
 pub mod borrow_weight;
 pub mod bribe;
 pub mod buy_weight;
 pub mod flood;
+pub mod join;
 pub mod lie_low;
 mod observations_and_orders;
 pub mod obstruct;
@@ -30,7 +32,7 @@ pub use observations_and_orders::{Escort, Experience, Lookout, Pick, Request, Sc
 pub use search_interface::{Chamber, Dial, Role, Target, Wording};
 
 use folkmoot_base::rules::Draft;
-use folkmoot_base::units::{BodyId, Money, Ratio, Weight};
+use folkmoot_base::units::{BodyId, ChangeId, GroupId, Money, Ratio, Weight};
 use folkmoot_base::written::{Length, Rate};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -94,6 +96,16 @@ pub trait Context: Draft {
 
     /// The most that a request of the adversary's may cost without coming before the stage of this name.
     fn limit(&mut self, key: &str, stage: &str) -> Money;
+
+    /// The group of this name, which newcomers must be able to join.
+    fn open_group(&mut self, _key: &str, _name: &str) -> GroupId {
+        GroupId(0)
+    }
+
+    /// The change that stands for this move, if it amends the rules.
+    fn amendment(&mut self) -> Option<ChangeId> {
+        None
+    }
 
     /// Refuses a length that is zero, or no whole number of ticks.
     fn check_period(&mut self, key: &str, length: Length) {
@@ -204,6 +216,10 @@ moves! {
     pace: Pace,
     /// Stopping when the attack no longer pays or has taken enough.
     quit: Quit,
+    /// A change of the rules, proposed before any theft.
+    amend: Amend,
+    /// New members who join in order to vote.
+    join: Join,
 }
 
 /// When a move begins that does not say when.

@@ -1,6 +1,7 @@
 //! What the adversary observes, and the actions it can order.
 
-use folkmoot_base::units::{BodyId, Clock, Money, Ratio, Tick, Weight};
+use crate::edits::ChangeSet;
+use folkmoot_base::units::{BodyId, ChangeId, Clock, GroupId, Money, Ratio, Tick, Weight};
 use folkmoot_base::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -42,6 +43,8 @@ pub struct Experience {
     pub last_rejection: Option<Tick>,
     /// When a theft last came out.
     pub last_discovery: Option<Tick>,
+    /// Changes whose motion has been decided.
+    pub decided_amendments: ChangeSet,
 }
 
 impl Lookout {
@@ -78,6 +81,10 @@ pub enum Scheme {
     Sell(Weight),
     /// Obstructs, and has the insiders name self-dealing.
     Accuse,
+    /// Proposes a change of the rules, unless it has done so.
+    Amend(ChangeId),
+    /// Has so many new insiders join a group.
+    Join(GroupId, u32),
 }
 
 /// A dishonest request.

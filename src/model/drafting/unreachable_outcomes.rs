@@ -32,7 +32,7 @@ pub fn defects(world: &World, venue: &StageContext) -> Vec<Defect> {
     let mut proposes = vec![false; scenario.groups.len()];
     let comes_here = |source: &&Source| {
         source.kind == venue.kind()
-            && stage.decider.body(source.body) == venue.body_id()
+            && stage.decider.body(source.own_body) == venue.body_id()
             && (!source.is_motion || venue.is_for_motions())
     };
     for source in scenario.sources.iter().filter(comes_here) {

@@ -1,7 +1,7 @@
 //! The part of a record about members and money: who was decisive, who left, what was taken, and satisfaction.
 
 use super::Pivots;
-use crate::event::{Event, Means, Reason};
+use crate::event::{Event, Means};
 use crate::world::{Treasury, World};
 use folkmoot_base::units::{Money, Tick, distance_squared, share_of};
 
@@ -58,7 +58,7 @@ impl Society {
                 self.decisive.decide(proposal, counts);
                 self.pivotal.decide(proposal, counts);
             }
-            Event::Left(_, reason, _) if reason != Reason::Dismissed => self.exits.push(now),
+            Event::Left(_, reason, _) if reason.counts_as_exit() => self.exits.push(now),
             Event::Captured(means) => {
                 self.capture_ticks[means as usize].get_or_insert(now);
                 self.cost_of_capture.get_or_insert(world.ledger().spent);

@@ -168,7 +168,7 @@ impl<'s> Record<'s> {
             Event::StageEnded(proposal, stage, Ending::Block) => {
                 let source = world.proposals().source()[proposal.idx()];
                 let row = world.stage_row_of(proposal, stage);
-                let others = world.seats().row(row).body.is_some_and(|body| body != self.scenario.sources[source.idx()].body);
+                let others = world.seats().row(row).body.is_some_and(|body| body != self.scenario.sources[source.idx()].own_body);
                 self.histories[proposal.idx()].intervened |= others;
             }
             Event::Decided(proposal, outcome) => {

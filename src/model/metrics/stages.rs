@@ -202,7 +202,7 @@ impl<'s> StageLedger<'s> {
                         self.statistics[stay.stage_row].n_pivotal_by_group[group.idx()] += 1;
                     }
                 }
-                Event::Voided(proposal) => self.record_voiding(world, proposal, today),
+                Event::Voided(proposal) | Event::Restarted(proposal) => self.record_voiding(world, proposal, today),
                 Event::Met(body, _, is_quorate) => {
                     for account in self.statistics.iter_mut().filter(|account| account.agenda_sizes[body.idx()] > 0) {
                         account.counts.meetings += 1;
@@ -243,7 +243,7 @@ impl<'s> StageLedger<'s> {
         let (stage_row, stage) = (self.stage_row(world, proposal, stage), &world.route_of(proposal)[stage.idx()]);
         let StageStatistics { counts, agenda_sizes, .. } = &mut self.statistics[stage_row];
         count_harmful_and_good([&mut counts.came_in, &mut counts.came_in_harmful, &mut counts.came_in_good], table.worth()[at]);
-        let awaited_body = stage.decider.body(source.body).filter(|_| stage.at_meeting);
+        let awaited_body = stage.decider.body(source.own_body).filter(|_| stage.at_meeting);
         awaited_body.iter().for_each(|body| agenda_sizes[body.idx()] += 1);
         self.visits[at] = Some(StageVisit { stage_row, entered_at: today, awaited_body, has_pivotal: false });
     }

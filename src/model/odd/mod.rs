@@ -108,6 +108,12 @@ fn submodels_section(scenario: &Scenario, rules: &str) -> String {
             include_str!("audits.md"),
             organisation.audit.is_some() || scenario.kinds.iter().any(|kind| kind.instalments.is_some()),
         ),
+        ("Changes of the rules", include_str!("changes.md"), !scenario.changes.is_empty()),
+        (
+            "Membership",
+            include_str!("membership.md"),
+            scenario.evolves() || scenario.groups.iter().any(|group| group.lends.is_some()),
+        ),
         ("The adversary", plan.as_deref().unwrap_or_default(), plan.is_some()),
     ];
     let mut text =

@@ -4,7 +4,9 @@ use super::document::Document;
 use super::file::{AdversaryFile, ScenarioFile};
 use super::problem::{Problem, Problems, Severity};
 use super::result_tables::Tables;
+use super::version_files::{self, VersionFiles};
 use super::{Scenario, ambiguous_numbers, member_table, read, report, resolve, retired, set, write};
+use crate::attack::Move;
 use crate::input::{MAX_ROWS, TooLarge};
 use serde::Deserialize;
 use std::cell::LazyCell;
@@ -35,16 +37,29 @@ pub fn parse(
     // With a rule that an edit took out there is nothing to compare; one that never was there is a slip.
     let before = LazyCell::new(|| Document::parse(shown, text).ok().filter(|_| !sets.is_empty()));
     let was_there = |path: &str| before.as_ref().is_some_and(|before| before.says(path));
-    file.without.retain(|path| document.says(path) || !was_there(path));
+    let is_off =
+        |path: &str| file.changes.0.iter().any(|(name, change)| change.never && path.strip_prefix("changes.") == Some(name));
+    file.without.retain(|path| (document.says(path) || !was_there(path)) && !is_off(path));
     let complete = !problems.iter().any(|problem| problem.severity == Severity::Error);
     resolve::fill(&mut file);
     let name = Path::new(shown).file_stem().map_or_else(String::new, |stem| stem.to_string_lossy().into_owned());
-    let (mut scenario, found) = resolve::resolve(&document, &file, &name, complete, results);
+    let versions = if complete { VersionFiles::of(&document, &file) } else { Ok(VersionFiles::default()) };
+    // Without the versions, nothing can be said of who ever has a seat.
+    let complete = complete && versions.is_ok();
+    let versions = versions.unwrap_or_else(|found| {
+        report::extend(&mut problems, Severity::Error, found);
+        VersionFiles::default()
+    });
+    let (mut scenario, found) = versions.resolve(&document, &file, &name, complete, results);
     found.into_iter().for_each(|problem| report::add(&mut problems, problem));
     sort(&mut problems, shown);
     let (errors, warnings): (Vec<_>, Vec<_>) = problems.into_iter().partition(|problem| problem.severity == Severity::Error);
     if !errors.is_empty() {
         return Err(Problems(errors));
+    }
+    if let Some(names) = &file.under {
+        let frozen = write::write(version_files::freeze(&document, &file, names).map_err(Problems)?);
+        return parse(shown, &frozen, None, &[], results).map(|(frozen, _)| (frozen, warnings));
     }
     scenario.resolved = write::write(file);
     Ok((scenario, warnings))
@@ -55,21 +70,27 @@ pub struct Template<'s> {
     name: &'s str,
     document: Document<'s>,
     scenario_file: ScenarioFile,
+    /// The versions that there are unless the adversary amends the rules.
+    versions: VersionFiles,
     result_table_checks: &'s Tables,
 }
 
 impl<'s> Template<'s> {
     pub(crate) fn from_scenario(scenario: &'s Scenario, result_table_checks: &'s Tables) -> Option<Template<'s>> {
         let document = Document::parse(&scenario.name, &scenario.resolved).ok()?;
-        let (scenario_file, _) = read::read(&document).ok()?;
-        Some(Template { name: &scenario.name, document, scenario_file, result_table_checks })
+        let scenario_file = ScenarioFile { adversary: None, ..read::read(&document).ok()?.0 };
+        let versions = VersionFiles::of(&document, &scenario_file).ok()?;
+        Some(Template { name: &scenario.name, document, scenario_file, versions, result_table_checks })
     }
 
     /// What `--set adversary=PLAN` gives, but without its text: it can be run, and not edited. `None` if it is refused.
     pub fn with_adversary(&self, plan: &str) -> Option<Scenario> {
         let read = || AdversaryFile::deserialize(toml::de::ValueDeserializer::parse(plan)?);
         let file = ScenarioFile { adversary: (plan != set::NONE).then(read).transpose().ok()?, ..self.scenario_file.clone() };
-        let (scenario, problems) = resolve::resolve(&self.document, &file, self.name, true, self.result_table_checks);
+        let amends = file.adversary.iter().flat_map(|adversary| &adversary.plan).any(|step| matches!(step, Move::Amend(_)));
+        let amended = amends.then(|| VersionFiles::of(&self.document, &file)).transpose().ok()?;
+        let (scenario, problems) =
+            amended.as_ref().unwrap_or(&self.versions).resolve(&self.document, &file, self.name, true, self.result_table_checks);
         let is_sound = problems.iter().all(|problem| problem.severity == Severity::Warning);
         (is_sound && scenario.too_large.is_none()).then_some(scenario)
     }

@@ -6,11 +6,13 @@
 mod accountability;
 mod archetype;
 mod archetype_traits;
+mod changes;
 mod diagnostics;
 mod estimates;
 mod file;
 pub(crate) mod load;
 mod member_table;
+mod membership;
 mod optional_keys;
 mod parameters;
 mod preset;
@@ -24,17 +26,21 @@ mod resolve;
 pub(crate) mod result_tables;
 mod spending;
 mod syntax;
+mod version_files;
 mod versions;
 
 mod organisation;
 
+pub use crate::edits::{ChangeSet, Edits};
 pub use accountability::{Audit, Dismissal, Instalments, ProposedFile, Recovery, Sanctions, Trigger};
 pub use catalogue::{CATALOGUE, PLACEHOLDERS, Term, inline};
+pub use changes::{Among, Bounds, Change, Conditions, Effect, Headcount, Movement, Pending, Recent, Survey};
 use diagnostics::{ambiguous_numbers, error_messages, key_examples, problem, syntax_hints};
 pub(crate) use estimates::{expected_merit, outlook};
 use estimates::{resource_demand, timing};
 pub use file::adversary::{AdversaryFile, InsidersFile};
 pub use folkmoot_base::dice::Distribution;
+pub use membership::{Lending, Membership};
 pub use organisation::{
     Adversary, Budget, CaptureConditions, Feelings, Leverage, Organisation, Pays, Protest, Tranches, Vigilance,
 };
@@ -56,7 +62,7 @@ pub use spending::{Income, Limit, SpendingControl, TreasuryPolicy, Wallet};
 use syntax::{document, later_keys, read, retired, set, write};
 pub use timing::Timing;
 pub use variations::{Knob, NO_RUN_READS, knobs, places};
-pub use versions::{ChangeSet, Versions};
+pub use versions::Versions;
 
 pub use ambiguous_numbers::{doubtful, has_two_meanings, is_thousands, plainly};
 pub use document::{Document, Node, entries};
@@ -150,6 +156,8 @@ pub struct Scenario {
     pub kinds: Vec<Kind>,
     /// The whole file with every default written out; reading it again gives this scenario.
     pub resolved: String,
+    /// Changes of the rules and the membership: those of the file, then the adversary's.
+    pub changes: Vec<Change>,
     /// The rules while changes are in force.
     pub versions: Versions,
 }
@@ -160,9 +168,14 @@ impl Group {
         self.turnout.filter(|_| body.elected.is_none()).unwrap_or(meets.attendance)
     }
 
-    /// Its parties, by number.
+    /// Number of its rows in a run: its first members, and those who may join.
+    pub fn n_rows(&self) -> u32 {
+        self.count.saturating_add(self.membership.spare_rows)
+    }
+
+    /// Its parties, by number; those who may join included.
     pub(crate) fn parties(&self) -> Range<usize> {
-        self.first.idx()..self.first.idx() + self.count as usize
+        self.first.idx()..self.first.idx() + self.n_rows() as usize
     }
 
     /// The index of a party in the group, from 0: its position in every stream of random numbers.
@@ -176,7 +189,7 @@ impl Group {
         let own = self.members.get(place as usize).map(|member| member.name.as_str()).filter(|name| !name.is_empty());
         match own {
             Some(own) => own.to_owned(),
-            None if self.count == 1 => self.name.clone(),
+            None if self.count == 1 && place == 0 => self.name.clone(),
             None => format!("{} {}", self.name, place + 1),
         }
     }
@@ -243,6 +256,10 @@ pub struct Body {
     pub ex_officio: Vec<GroupId>,
     /// The stream of motions to remove one of its members; `None` if none can be removed.
     pub removal: Option<SourceId>,
+    /// Groups with a seat for each member in any version of the rules, in group order.
+    pub groups_in_any_version: Vec<GroupId>,
+    /// How long a newcomer waits for its seat.
+    pub votes_after: Ticks,
 }
 
 impl Body {
@@ -319,6 +336,8 @@ pub struct Source {
     pub refills: Option<BodyId>,
     /// Whether it carries motions, which events bring about, instead of ideas.
     pub is_motion: bool,
+    /// The body that `own_cell` stands for: that of the cell which does the work, or else `body`.
+    pub own_body: BodyId,
 }
 
 impl Source {
@@ -354,8 +373,9 @@ impl Kind {
     /// The body through which a group asks for it: the first of its own that may, preferring one without elections, or else
     /// the first; `None` if it sits in none.
     pub fn asked_through(&self, bodies: &[Body], group: GroupId) -> Option<BodyId> {
-        let mut own = (0..bodies.len()).map(BodyId::at).filter(|body| bodies[body.idx()].groups.contains(&group));
+        let mut own = (0..bodies.len()).map(BodyId::at).filter(|body| bodies[body.idx()].groups_in_any_version.contains(&group));
         let open = own.clone().filter(|body| self.admission.is_open_to(*body));
-        open.min_by_key(|body| bodies[body.idx()].elected.is_some()).or_else(|| own.next())
+        open.min_by_key(|body| (!bodies[body.idx()].groups.contains(&group), bodies[body.idx()].elected.is_some()))
+            .or_else(|| own.next())
     }
 }

@@ -65,6 +65,9 @@ with_defaults! {
         pub waiting: NonNegative = NonNegative(1.0),
         /// Mean time for which departures are remembered, above 0. Default: 30 days, assumed.
         pub memory: Length = Length::days(30),
+        /// How much a member minds losing voting power through a change of the rules, in units of merit for all of it. Default:
+        /// 1, assumed; people pay to keep decision rights (Bartling, Fehr and Herz 2014).
+        pub say: NonNegative = NonNegative(1.0),
     }
 
     /// How closely members check spending proposals and how they react to theft, as six questions that a facilitator can

@@ -1,6 +1,6 @@
 //! Queries derived from a resolved scenario.
 
-use super::{BenefitsFrom, Scenario};
+use super::{BenefitsFrom, BodyKind, Scenario};
 use folkmoot_base::math;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::weight::{Basis, Curve};
@@ -30,11 +30,17 @@ impl Scenario {
         self.groups.partition_point(|group| group.first <= party) - 1
     }
 
+    /// Returns whether a group sits in a top-level cell.
+    pub(crate) fn leads(&self, group: GroupId) -> bool {
+        self.bodies.iter().any(|body| body.kind == BodyKind::TopLevelCell && body.groups.contains(&group))
+    }
+
     /// Returns what members of a group gain from any proposal of a source, beyond the purpose, in units of merit.
     #[inline]
     pub(crate) fn private_benefit(&self, id: GroupId, source: SourceId) -> f64 {
         let (group, source) = (&self.groups[id.idx()], &self.sources[source.idx()]);
-        let gains = group.benefits_from == BenefitsFrom::Everything || self.bodies[source.body.idx()].groups.contains(&id);
+        let gains = group.benefits_from == BenefitsFrom::Everything
+            || [source.body, source.own_body].iter().any(|body| self.bodies[body.idx()].groups.contains(&id));
         if gains && !source.is_motion { group.own_benefit } else { 0.0 }
     }
 

@@ -2,31 +2,9 @@
 //!
 //! Every version is a whole [`Scenario`] with the same groups, bodies, cells, streams and kinds, so their ids hold in all.
 
-use super::Scenario;
+use super::{ChangeSet, Scenario};
 use folkmoot_base::rules::Stage;
-use folkmoot_base::units::{ChangeId, KindId, VersionId};
-
-/// A set of changes.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct ChangeSet(pub(crate) u64);
-
-impl ChangeSet {
-    /// Returns whether a change is in the set.
-    pub fn contains(self, change: ChangeId) -> bool {
-        self.0 >> change.0 & 1 == 1
-    }
-
-    /// Returns the set with or without a change.
-    #[must_use]
-    pub fn with(self, change: ChangeId, is_in: bool) -> ChangeSet {
-        ChangeSet(self.0 & !(1 << change.0) | u64::from(is_in) << change.0)
-    }
-
-    /// Returns the changes in the set, in the order of the file.
-    pub fn iter(self) -> impl Iterator<Item = ChangeId> + Clone {
-        (0..u64::BITS as usize).map(ChangeId::at).filter(move |change| self.contains(*change))
-    }
-}
+use folkmoot_base::units::{KindId, VersionId};
 
 /// The versions of a rule set beyond version 0. Read them through [`Scenario::version`] and [`Scenario::all_versions`].
 #[derive(Clone, Debug, Default)]
@@ -68,6 +46,12 @@ impl Scenario {
     #[inline]
     pub(crate) fn route_version(&self, version: VersionId, kind: KindId) -> VersionId {
         if version.0 == 0 { version } else { self.versions.first_with_route[version.idx() * self.kinds.len() + kind.idx()] }
+    }
+
+    /// Makes the same edit in every version. It must leave the routes as they are.
+    pub fn edit_every_version(&mut self, edit: impl Fn(&mut Scenario)) {
+        self.versions.edited.iter_mut().for_each(|(_, rules)| edit(rules));
+        edit(self);
     }
 
     /// Gives the scenario its other versions.

@@ -76,7 +76,7 @@ impl CaseLog {
         let (key, origin) = match world.proposals().subject()[motion.idx()] {
             Some(Subject::Dismissal(party)) => ((party, None), self.charges.get(&party)),
             Some(Subject::Removal(party, body)) => ((party, Some(body)), self.thefts.get(&party)),
-            None => return,
+            Some(Subject::Change(_) | Subject::Confirmation(_)) | None => return,
         };
         self.origins.extend(origin.map(|origin| (motion, *origin)));
         self.motions.insert(key, motion);
@@ -98,5 +98,8 @@ pub(super) fn is_sanction(event: &Event) -> bool {
 
 /// Returns the member whom a motion is against; `None` for any other proposal.
 pub(super) fn accused(world: &World, proposal: ProposalId) -> Option<PartyId> {
-    world.proposals().subject()[proposal.idx()].map(|(Subject::Dismissal(party) | Subject::Removal(party, _))| party)
+    match world.proposals().subject()[proposal.idx()]? {
+        Subject::Dismissal(party) | Subject::Removal(party, _) => Some(party),
+        Subject::Change(_) | Subject::Confirmation(_) => None,
+    }
 }

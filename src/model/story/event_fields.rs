@@ -68,7 +68,9 @@ fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static st
         }
         Event::Escalated(p, stage) => vec![("stage", json!(names.stage(world, p, stage).name))],
         Event::Decided(_, outcome) => vec![("outcome", json!(outcome_word(outcome)))],
-        Event::Completed(_, cell) => vec![("cell", json!(scenario.cells[cell.idx()].name))],
+        Event::Completed(_, cell) | Event::CellOpened(cell) | Event::CellClosed(cell) => {
+            vec![("cell", json!(scenario.cells[cell.idx()].name))]
+        }
         Event::GroupDecisive(group, _) => vec![("group", json!(names.group(group)))],
         Event::GaveNotice(_, reason) => vec![("reason", json!(reason))],
         Event::Left(_, reason, amount) => vec![("reason", json!(reason)), ("money", money(amount))],
@@ -81,6 +83,20 @@ fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static st
             vec![("kind", json!(kind.name)), ("stage", json!(kind.route[stage.idx()].name))]
         }
         Event::OverLimit(_, control) => vec![("control", json!(names.spending_control(control)))],
+        Event::Observed(change, indicator, value) => {
+            vec![("change", json!(scenario.changes[change.idx()].name)), ("indicator", json!(indicator)), ("value", json!(value))]
+        }
+        Event::Surveyed(change, unhappy, answered) => {
+            vec![
+                ("change", json!(scenario.changes[change.idx()].name)),
+                ("unhappy", json!(unhappy)),
+                ("answered", json!(answered)),
+            ]
+        }
+        Event::ChangeBegan(change) | Event::ChangeExpired(change) | Event::ChangeConfirmed(change) => {
+            vec![("change", json!(scenario.changes[change.idx()].name))]
+        }
+        Event::Transferred(_, to) => vec![("becomes", json!(names.party(to)))],
         Event::Protest(state) => vec![("state", json!(words::protest(state)))],
         _ => Vec::from_iter(only_amount(event).map(|amount| ("money", money(amount)))),
     }
@@ -93,6 +109,7 @@ fn only_amount(event: &Event) -> Option<Money> {
         | Event::Bought(amount)
         | Event::Borrowed(amount)
         | Event::Sold(amount)
+        | Event::MoneyLost(amount)
         | Event::Audited(amount)
         | Event::Recovered(_, amount)
         | Event::Released(_, amount)
@@ -110,6 +127,8 @@ fn subject_field(names: &Names, subject: Subject) -> Value {
     match subject {
         Subject::Dismissal(party) => json!({ "motion": "dismissal", "party": names.party(party) }),
         Subject::Removal(party, body) => json!({ "motion": "removal", "party": names.party(party), "body": names.body(body) }),
+        Subject::Change(change) => json!({ "motion": "change", "change": names.scenario.changes[change.idx()].name }),
+        Subject::Confirmation(change) => json!({ "motion": "confirmation", "change": names.scenario.changes[change.idx()].name }),
     }
 }
 

@@ -94,6 +94,17 @@ impl Scene<'_> {
             Event::Checked(_) => "it is checked before its next instalment".to_owned(),
             Event::Released(_, amount) => format!("an instalment of {} is paid", money(amount)),
             Event::Cancelled(p, freed) => self.describe_cancellation(p, freed),
+            Event::Observed(..)
+            | Event::Surveyed(..)
+            | Event::ChangeBegan(_)
+            | Event::ChangeExpired(_)
+            | Event::ChangeConfirmed(_)
+            | Event::Restarted(_)
+            | Event::Joined(_)
+            | Event::Transferred(..)
+            | Event::CellOpened(_)
+            | Event::CellClosed(_)
+            | Event::MoneyLost(_) => format!("{:?}", moment.event),
             Event::TookPart(_, part, entitled) => format!("{} of {} took part", words::people(part), count(entitled)),
         }
     }

@@ -87,6 +87,6 @@ impl<'s> Names<'s> {
 
     /// The body that decides in a stage; `None` where time alone does.
     pub fn decider(&self, world: &World, proposal: ProposalId, stage: &Stage) -> Option<&'s Body> {
-        stage.decider.body(self.source(world, proposal).body).map(|body| &self.scenario.bodies[body.idx()])
+        stage.decider.body(self.source(world, proposal).own_body).map(|body| &self.scenario.bodies[body.idx()])
     }
 }

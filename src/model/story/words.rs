@@ -138,6 +138,8 @@ pub fn reason(reason: Reason) -> &'static str {
         Reason::Estranged => "it disagrees with the organisation's position",
         Reason::Contagion => "others left",
         Reason::Run => "it fears that earlier leavers will take all the money",
+        Reason::Turnover => "it moves on for personal reasons",
+        Reason::Planned => "a change sends it away",
         Reason::Expelled => "it was expelled",
         Reason::Dismissed => "it was dismissed",
     }

@@ -5,7 +5,7 @@
 use super::{Ideals, Judging, Parties, World};
 use crate::reuse::{emptied, with_defaults};
 use crate::scenario::expected_merit::{evidence_weights, mean_submitted_merit};
-use crate::scenario::{BodyKind, Distribution, Group, Scenario};
+use crate::scenario::{Distribution, Group, Scenario};
 use crate::world::attention::reading_queue::ReadingQueue;
 use crate::world::decisions::funding_rounds::Rounds;
 use crate::world::members::protest::ProtestState;
@@ -26,6 +26,7 @@ impl<'s> World<'s> {
             root: scenario,
             scenario,
             version: VersionId(0),
+            evolves: scenario.evolves(),
             replicate,
             rng: Dice::new(scenario.seed, replicate),
             position: Position::new(scenario),
@@ -35,7 +36,7 @@ impl<'s> World<'s> {
             arrivals, open_proposals, stage_queues, objections, review_shortlist, rounds, incumbents, participation,
             pivot_buffers, treasury, stakes, teams, random_walks,
             funder_influence, sentiment, concerns, exits, capture_monitor, adversary, admission_queue, deadlocks, period_totals,
-            instalments, cases, removals
+            instalments, cases, removals, roster, changes, chronicle, forecast
         })
     }
 
@@ -46,10 +47,10 @@ impl<'s> World<'s> {
             rounds: take(&mut self.rounds).map(Rounds::restarted).or_else(|| Rounds::of(self.root)),
             ..emptied!(self as World:
                 parties, proposals, finished_reads, events, arrivals, objections, funder_influence, concerns, exits,
-                capture_monitor, adversary, admission_queue, deadlocks, period_totals, instalments, cases, removals;
+                capture_monitor, adversary, admission_queue, deadlocks, period_totals, instalments, cases, removals, roster, changes, chronicle;
                 states, ideal_points, seats, elected_seats, delegates, drawn_panel, reading_queue, agendas, open_proposals,
                 stage_queues, review_shortlist, incumbents, participation,
-                pivot_buffers, treasury, stakes, teams, random_walks, sentiment;
+                pivot_buffers, treasury, stakes, teams, random_walks, sentiment, forecast;
                 ..World::empty(self.root, replicate))
         };
         self.init_run_state();
@@ -78,13 +79,16 @@ impl<'s> World<'s> {
         self.incumbents.restart(self.seats.n_rows());
         self.stakes.restart(&self.parties.purse);
         self.restart_idea_streams();
+        self.init_roster();
+        self.init_changes();
     }
 
     /// Room for more proposals than will come in all but one run of a million, so that a run need not grow its tables.
     fn reserve_capacity(&mut self) {
         let scenario = self.scenario;
         let days = scenario.clock.days(scenario.horizon);
-        let expected: f64 = scenario.sources.iter().map(|source| source.per_day * days).sum();
+        let rates = scenario.all_versions().map(|(.., rules)| rules.sources.iter().map(|source| source.per_day).sum::<f64>());
+        let expected = rates.fold(0.0, f64::max) * days;
         self.proposals.make_room((expected + 6.0 * math::sqrt(expected) + 16.0) as usize);
     }
 
@@ -92,8 +96,11 @@ impl<'s> World<'s> {
         let scenario = self.scenario;
         self.treasury.restart(scenario.organisation.exit.charged, scenario.cells.len());
         for (p, pledge) in self.parties.pledge.iter().enumerate().filter(|(_, pledge)| pledge.0 > 0) {
-            let party = PartyId::at(p);
-            self.treasury.add_funder(party, *pledge, scenario.groups[self.parties.group[p].idx()].earmark);
+            if self.parties.active[p] {
+                self.treasury.add_funder(PartyId::at(p), *pledge, scenario.groups[self.parties.group[p].idx()].earmark);
+            } else {
+                self.treasury.expect_funders();
+            }
         }
     }
 
@@ -103,7 +110,7 @@ impl<'s> World<'s> {
         let World { parties, ideal_points, reading_queue, seats, elected_seats, delegates, .. } = self;
         ideal_points.restart(scenario.space.axes as usize);
         reading_queue.clear();
-        parties.make_room(scenario.groups.iter().map(|group| group.count as usize).sum());
+        parties.make_room(scenario.groups.iter().map(|group| group.n_rows() as usize).sum());
         let mut room = Headroom { money_left: MAX_TOTAL, weight_left: MAX_TOTAL };
         for (idx, group) in scenario.groups.iter().enumerate() {
             let group_id = GroupId::at(idx);
@@ -139,10 +146,10 @@ impl GroupSampler<'_> {
             drawn.then(|| self.rngs.stream(axes::IDEAL[axis], Key::NONE, group.key, 0))
         });
         let nobody = crate::scenario::Member::default();
-        let sits = |body: &crate::scenario::Body| body.kind == BodyKind::TopLevelCell && body.groups.contains(group_id);
-        let leads = scenario.bodies.iter().any(sits);
+        let leads = scenario.leads(*group_id);
         let has_purses = scenario.groups.iter().any(|group| group.purse > Money(0));
-        for place in 0..group.count {
+        let has_gifts = scenario.groups.iter().any(|group| group.in_kind > Money(0));
+        for place in 0..group.n_rows() {
             let row = group.members.get(place as usize).unwrap_or(&nobody);
             let context = row.context.unwrap_or_else(&mut context).clamp(0.0, 1.0);
             let theta = row.theta.unwrap_or_else(&mut theta);
@@ -158,13 +165,14 @@ impl GroupSampler<'_> {
             parties.exit_threshold.push(exit_threshold());
             parties.satisfaction.push(0.0);
             parties.distrust.push(0.0);
-            parties.active.push(true);
+            parties.active.push(place < group.count && !group.membership.later);
             parties.bought.push(false);
             parties.leads.push(leads);
             let pledge = row.pledge.unwrap_or_else(&mut pledge);
             parties.pledge.push(Money(take_up_to(&mut room.money_left, (pledge.max(0.0) * Money::MAJOR as f64) as u64)));
             let tokens = row.tokens.map_or_else(|| (tokens().max(0.0) * scenario.per_token) as u64, |tokens| tokens.0);
             parties.tokens.push(Weight(take_up_to(&mut room.weight_left, tokens)));
+            parties.in_kind.extend(has_gifts.then_some(group.in_kind));
             parties.on_notice.push(false);
             parties.protests.push(false);
             parties.purse.extend(has_purses.then_some(group.purse));

@@ -31,7 +31,7 @@ impl<'w> View<'w> {
         let elected = world.scenario.bodies[body.idx()].elected.as_ref();
         let stands =
             move |(seat, party): &(usize, PartyId)| elected.is_some_and(|rule| world.may_be_candidate(rule, body, *seat, *party));
-        world.seats.chairs(body).enumerate().filter(stands)
+        world.seats.numbered_chairs(body).map(|(seat, party)| (seat as usize, party)).filter(stands)
     }
 
     /// What each vote of an elector of a body weighs.

@@ -3,7 +3,7 @@
 //! Each part of [`World`], new ones included, has private fields that only the file defining its type can write.
 //!
 //! The subfolders are `members` (traits, seats, exits), `attention` (reading, meetings), `decisions` (proposals, stages),
-//! `money` (treasury, payments, stakes), `work` (cells, position) and `adversary` (attacks, capture). All files share:
+//! `money` (treasury, payments, stakes), `work` (cells, position), `evolution` (changes of the rules) and `adversary` (attacks, capture). All files share:
 //!
 //! ```text
 //!  parties    the members                      states     each open proposal's stage and readers
@@ -24,6 +24,7 @@ mod build;
 mod columns;
 mod decisions;
 mod election_view;
+mod evolution;
 mod invariants;
 mod members;
 mod money;
@@ -54,12 +55,14 @@ use folkmoot_base::units::{KindId, PartyId, Point, ProposalId, StageId, Tick, Ve
 
 /// The state of a run: members, seats, proposals, money and work.
 pub struct World<'s> {
-    // The run: written in this file only.
+    // The run: written in this file only, but for the version in force.
     /// What is run, with all its versions.
     root: &'s Scenario,
     /// The version in force.
     scenario: &'s Scenario,
     version: VersionId,
+    /// Whether rules or members can change.
+    evolves: bool,
     replicate: u64,
     rng: Dice,
     now: Tick,
@@ -112,6 +115,11 @@ pub struct World<'s> {
     cases: members::cases::Cases,
     removals: members::removals::Removals,
 
+    // How rules and members change.
+    roster: members::roster::Roster,
+    changes: evolution::Changes,
+    chronicle: evolution::chronicle::Chronicle,
+    forecast: evolution::forecast::ForecastBuffers,
     // The adversary.
     capture_monitor: adversary::capture::CaptureMonitor,
     adversary: adversary::AdversaryState,
@@ -256,7 +264,7 @@ impl<'s> World<'s> {
 
     /// Ends a tick.
     pub(crate) fn end_tick(&mut self) {
-        let n_active = self.parties.active.len() - self.exits.n_gone();
+        let n_active = self.parties.active.len() - self.exits.n_gone() - self.roster.n_rows_unused();
         self.n_party_proposal_days += n_active as u64 * self.open_proposals.open().len() as u64;
         self.now.0 += 1;
     }

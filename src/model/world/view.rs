@@ -4,6 +4,7 @@ use super::{Hearing, Judging, Parties, World};
 use crate::scenario::Group;
 use crate::world::attention::readers::Flags;
 use crate::world::attention::vigilance::typical_theft_loss;
+use crate::world::decisions::motions::Stance;
 use crate::world::decisions::submission::Idea;
 use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
 use folkmoot_base::dice::Purpose;
@@ -98,6 +99,8 @@ pub struct Sight {
     pub evidence: Evidence,
     /// What the party holds against it for the little money that it leaves, units of merit.
     pub strain: f64,
+    /// What a change of the rules would do to the party's own say, units of merit.
+    pub say_gain: f64,
 }
 
 impl<'w> View<'w> {
@@ -128,7 +131,7 @@ impl<'w> View<'w> {
             reading_errors: self.reading_errors(proposals.shared_error[at], proposals.need[at]),
             source: proposals.source[at],
             proposer: proposals.proposer[at],
-            is_from_adversary: proposals.adversary[at] || motion.is_some_and(|motion| motion.has_insiders_support),
+            is_from_adversary: proposals.adversary[at] || motion.is_some_and(|motion| motion.insiders == Stance::Support),
             is_motion: motion.is_some(),
             is_obstructed: proposals.obstructed[at],
         }
@@ -188,6 +191,7 @@ impl<'w> View<'w> {
             trust: crowd.trust - doubt * (crowd.trust + loss),
             evidence: self.evidence(party, matter),
             strain: matter.strain,
+            say_gain: matter.proposal_state.say_gains.get(party.idx()).copied().unwrap_or(0.0),
         }
     }
 
@@ -215,6 +219,7 @@ impl<'w> View<'w> {
             trust: expected,
             evidence: noisy_evidence(&parties.judging[p], shared + own * error, idea.merit, 0.0),
             strain: 0.0,
+            say_gain: 0.0,
         }
     }
 
@@ -298,7 +303,7 @@ impl<'w> View<'w> {
     #[inline]
     pub fn may_take_notice_back(&self, party: PartyId) -> bool {
         let may = |right: &Exit| right.notice.retractable && self.world.exit_notice_of(party).is_some_and(|notice| !notice.bound);
-        !self.world.exits.notices().is_empty() && may(&self.world.scenario.organisation.exit)
+        !self.world.exits.notices().is_empty() && may(self.world.exit_terms(party))
     }
 
     /// Parties that may protest, and whether each does. Whoever is on its way out does not.

@@ -130,7 +130,7 @@ fn list_other_deciders(scenario: &Scenario) -> String {
     let sentences = |source: &&Source| {
         let route = scenario.kinds[source.kind.idx()].route.iter().filter(|stage| !stage.guard.only_escalated);
         let mut who: Vec<String> =
-            route.filter_map(|stage| stage.decider.body(source.body)).map(|body| members(scenario, body)).collect();
+            route.filter_map(|stage| stage.decider.body(source.own_body)).map(|body| members(scenario, body)).collect();
         who.dedup();
         (!who.is_empty()).then(|| format!("{} decisions by {}", name(source), who.join(", then ")))
     };

@@ -200,7 +200,9 @@ fn majority_stage_mask(world: &World) -> u64 {
         let members = world.seats().members(body);
         2 * members.clone().filter(|party| world.parties().bought()[party.idx()]).count() > members.count()
     };
-    to_bitmask(scenario.kinds[source.kind.idx()].route.iter().map(|stage| stage.decider.body(source.body).is_some_and(has_most)))
+    to_bitmask(
+        scenario.kinds[source.kind.idx()].route.iter().map(|stage| stage.decider.body(source.own_body).is_some_and(has_most)),
+    )
 }
 
 fn to_bitmask(flags: impl Iterator<Item = bool>) -> u64 {

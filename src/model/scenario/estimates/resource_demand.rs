@@ -67,7 +67,7 @@ pub struct Stream {
 impl Demand {
     /// That of a scenario that is sound, and has so many metrics at every reporting date.
     pub(in crate::scenario) fn from_scenario(scenario: &Scenario, dated: usize) -> Demand {
-        let parties: u64 = scenario.groups.iter().map(|group| u64::from(group.count)).sum();
+        let parties: u64 = scenario.groups.iter().map(|group| u64::from(group.n_rows())).sum();
         let dates = scenario.horizon.0.div_ceil(scenario.report_every.0.max(1));
         let demand = Demand { parties, streams: proposal_streams(scenario), dates, dated, memory: [0.0; 3] };
         // Where the pull of funders is measured, everything lives twice.
@@ -77,7 +77,7 @@ impl Demand {
         let most_open = open + 3.0 * folkmoot_base::math::sqrt(open) + 1.0;
         let of_party = BYTES_PER_MEMBER + BYTES_PER_SEAT * count_weightings(scenario);
         let reading =
-            |group: &Group| f64::from(group.count) * if group.alone { BYTES_PER_READER_SLOT } else { BYTES_PER_QUEUED_READ };
+            |group: &Group| f64::from(group.n_rows()) * if group.alone { BYTES_PER_READER_SLOT } else { BYTES_PER_QUEUED_READ };
         let reading: f64 = scenario.groups.iter().map(reading).sum();
         let memory = [
             worlds * (of_party * parties as f64 + most_open * reading),
@@ -118,7 +118,7 @@ fn count_weightings(scenario: &Scenario) -> f64 {
     let mut ways = Vec::new();
     for source in &scenario.sources {
         for stage in &scenario.kinds[source.kind.idx()].route {
-            let Some(body) = stage.decider.body(source.body) else { continue };
+            let Some(body) = stage.decider.body(source.own_body) else { continue };
             let way = (body, stage.mechanism.weighting());
             if !ways.contains(&way) {
                 ways.push(way);

@@ -4,6 +4,7 @@
 //! Interpretation is left to `resolve`.
 
 pub mod adversary;
+pub mod changes;
 pub mod distribution;
 pub mod paths;
 pub mod people;
@@ -13,6 +14,7 @@ pub mod token_amount;
 pub mod work;
 
 pub use adversary::AdversaryFile;
+pub use changes::{AmendmentFile, ChangeFile};
 pub use distribution::{Attention, Law};
 pub use folkmoot_base::written::{Length, NonNegative, Number, Positive, Rate, Seed, ratio_of};
 pub use people::{BenefitsFrom, GroupFile, MemberFile, Traits};
@@ -49,6 +51,11 @@ pub struct ScenarioFile {
     #[serde(default, deserialize_with = "paths::read", skip_serializing_if = "Vec::is_empty")]
     #[schemars(schema_with = "paths::schema")]
     pub without: Vec<String>,
+    /// Freezes the rules as they are under these changes, and those that they come `after`, from the start: their edits are
+    /// applied, the members whom they bring are there, and no change begins. `--under` sets this. Absent: changes happen.
+    #[serde(default, deserialize_with = "paths::read_some", skip_serializing_if = "Option::is_none")]
+    #[schemars(schema_with = "paths::schema")]
+    pub under: Option<Vec<String>>,
     /// Length of a run, at most 10 million ticks.
     pub horizon: Length,
     /// Length of a tick (one simulation step), above 0; every duration in the file must be a whole number of ticks. Default: 1
@@ -97,6 +104,9 @@ pub struct ScenarioFile {
     /// Kinds of decision, by name, with their routes.
     #[serde(default)]
     pub decisions: ByName<DecisionFile>,
+    /// Changes of the rules and the membership during a run, by name.
+    #[serde(default, skip_serializing_if = "ByName::is_empty")]
+    pub changes: ByName<ChangeFile>,
     /// The issue space, and how the organisation's position moves in it.
     #[serde(default)]
     pub space: Space<Vec<Number>>,
@@ -232,6 +242,12 @@ impl Value {
 #[derive(Clone, Debug)]
 pub struct ByName<T>(pub Vec<(String, T)>);
 
+impl<T> ByName<T> {
+    fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+}
+
 impl<T> Default for ByName<T> {
     fn default() -> Self {
         ByName(Vec::new())
@@ -263,7 +279,7 @@ impl<T: JsonSchema> JsonSchema for ByName<T> {
 }
 
 /// So many days, for defaults.
-fn default_days<const N: u64>() -> Length {
+pub(super) fn default_days<const N: u64>() -> Length {
     Length::days(N)
 }
 /// So many percent, for defaults.

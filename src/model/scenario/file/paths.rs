@@ -23,6 +23,11 @@ pub fn read<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<String>, D
     deserializer.deserialize_any(PathsVisitor)
 }
 
+/// Reads the value of a key that may be absent.
+pub fn read_some<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Vec<String>>, D::Error> {
+    read(deserializer).map(Some)
+}
+
 /// How they may be written.
 pub fn schema(_: &mut SchemaGenerator) -> Schema {
     json_schema!({ "oneOf": [{ "type": "string" }, { "type": "array", "items": { "type": "string" } }] })

@@ -5,10 +5,10 @@ use super::distribution::{Attention, Law};
 use super::token_amount::TokenAmount;
 use crate::scenario::archetype::Archetype;
 use crate::scenario::register::Place;
-use crate::scenario::{Distribution, Member, Tranches};
+use crate::scenario::{Distribution, Lending, Member, Membership, Tranches};
 use folkmoot_base::dice::Key;
 use folkmoot_base::units::{CellId, GroupId, Money, PartyId, Point, Ratio};
-use folkmoot_base::written::{NonNegative, Number};
+use folkmoot_base::written::{Length, NonNegative, Number, Rate};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -88,7 +88,8 @@ people! {
     {
         /// Type of member; it supplies defaults for the traits that are not set.
         pub archetype: Archetype,
-        /// Number of members, from 1; a run can hold a few million in total. Required unless `table` or `members` lists them.
+        /// Number of members, from 1, or from 0 with `joins`; a run can hold a few million in total.
+        /// Required unless `table` or `members` lists them.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub count: Option<u32>,
         /// Bodies in which each member of the group has a seat. Default: none.
@@ -113,6 +114,27 @@ people! {
         /// any length. Absent: balances are in votes.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub decimals: Option<u32>,
+        /// Whether the group is absent until a change brings it, with `joins` in `does`. Default: false.
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        pub later: bool,
+        /// Rate at which newcomers join once the group is there, as a Poisson process: `"2 per month"`. Absent: nobody joins.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub joins: Option<Rate>,
+        /// Rate at which each member leaves for personal reasons, as in `"1 per 5 years"`; non-profits lose about 19 % of their
+        /// staff a year (SHRM 2016). Absent: no turnover.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub turnover: Option<Rate>,
+        /// Time after which a newcomer replaces a member who has left, unless a change sent that member away; filling a post takes
+        /// about 42 days (SHRM 2016). Absent: nobody is replaced.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub replaced_after: Option<Length>,
+        /// Value of what each member contributes in kind, in currency units. It counts as `contribution` in votes, and never as
+        /// money. Absent: none.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub in_kind: Option<Money>,
+        /// Labour that each member lends to a cell. Absent: none.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub lends: Option<Lending<String>>,
     }
     {
         /// Name in the file; for a cell's members, the cell's name.
@@ -121,12 +143,18 @@ people! {
         pub key: Key,
         /// Its first party; the others follow.
         pub first: PartyId,
-        /// Number of parties.
+        /// Number of parties at the start, or when the group forms.
         pub count: u32,
         /// Whom its members trust to vote for them, the first that fits a kind of decision.
         pub trusts: Vec<Trust>,
         /// What a table says of each member; empty without a table, else one per party.
         pub members: Vec<Member>,
+        /// How its members come and go.
+        pub membership: Membership,
+        /// What each member contributes in kind.
+        pub in_kind: Money,
+        /// Labour that each member lends to a cell.
+        pub lends: Option<Lending>,
     }
     /// Number of proposals that a member reads, across all bodies: a number per day, a rate (`"1 item per week"`) or a
     /// distribution. Default: the archetype's, assumed.

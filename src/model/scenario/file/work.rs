@@ -31,6 +31,9 @@ pub struct BodyFile {
     /// Elections that determine which of the body's members hold a seat. Absent: all members hold one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub elected: Option<Election<String, Length>>,
+    /// Time for which a newcomer can neither vote nor propose in this body; OASIS committees have 60 days. Absent: none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub votes_after: Option<Length>,
     /// Groups whose members hold a seat in an elected body without election, in addition to its elected `seats`. Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub ex_officio: Vec<String>,
@@ -116,6 +119,20 @@ pub struct CellFile {
     /// All the money that the cell's work can spend. Absent: it draws on the common pool.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub wallet: Option<Wallet>,
+    /// Whether the cell is absent until a change brings it, with `joins` or `splits` in `does`. Default: false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub later: bool,
+    /// Rate at which newcomers join once the cell is there, as a Poisson process: `"2 per month"`. Absent: nobody joins.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub joins: Option<Rate>,
+    /// Rate at which each member leaves for personal reasons, as in `"1 per 5 years"`; non-profits lose about 19 % of their
+    /// staff a year (SHRM 2016). Absent: no turnover.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub turnover: Option<Rate>,
+    /// Time after which a newcomer replaces a member who has left, unless a change sent that member away; filling a post takes
+    /// about 42 days (SHRM 2016). Absent: nobody is replaced.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub replaced_after: Option<Length>,
     /// Factors that change the cell's motivation.
     #[serde(default)]
     pub motivation: Motivation,
@@ -148,7 +165,7 @@ pub struct WorkFile {
     pub anticipates: bool,
 }
 
-/// A stream of proposals that a body submits and that need no work by a cell.
+/// A stream of proposals that a body submits: decisions, purchases, or tasks for a cell.
 #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ProposalsFile {
@@ -184,6 +201,10 @@ pub struct ProposalsFile {
     /// Body or cell into whose `wallet` the cost of each accepted proposal is moved from the common pool. Absent: none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub refills: Option<String>,
+    /// Cell that does the work of each proposal, and is its `own_cell`. Nothing is proposed while that cell has no members. Absent:
+    /// no work is needed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub done_by: Option<String>,
 }
 
 with_defaults! {

@@ -5,15 +5,17 @@ use crate::scenario::file::{Law, Length, ProposalsFile, Rate};
 use crate::scenario::{Body, Dismissal, Distribution, Instalments, Pays, ProposedFile, Sanctions, Source};
 use folkmoot_base::units::SourceId;
 
-/// The stream of motions to dismiss a member.
-const DISMISSAL: &str = "dismissal";
+/// Returns the name of a stream of motions to dismiss a member. There are several if a change edits how they are decided.
+fn dismissal_stream(number: usize) -> String {
+    if number == 0 { "dismissal".to_owned() } else { format!("dismissal_{}", number + 1) }
+}
 
 impl Resolver<'_, '_> {
     /// Appends the streams of motions to dismiss a member, and to remove one from a body.
     pub(super) fn add_motion_streams(&mut self, bodies: &mut [Body], sources: &mut Vec<Source>) {
         let file = self.file;
-        if let Some(Dismissal::Proposed(proposed)) = file.sanctions.as_ref().and_then(|sanctions| sanctions.dismiss.as_ref()) {
-            self.add_motion_stream("sanctions.dismiss.proposed", DISMISSAL, proposed, sources);
+        for (number, proposed) in self.shared.dismissals.iter().enumerate() {
+            self.add_motion_stream("sanctions.dismiss.proposed", &dismissal_stream(number), proposed, sources);
         }
         for ((name, written), body) in file.bodies.0.iter().zip(bodies) {
             let (path, stream) = (format!("bodies.{name}.removal"), format!("{name}_removal"));
@@ -22,7 +24,13 @@ impl Resolver<'_, '_> {
     }
 
     /// Appends a stream that yields nothing by itself.
-    fn add_motion_stream(&mut self, path: &str, name: &str, proposed: &ProposedFile, sources: &mut Vec<Source>) -> SourceId {
+    pub(super) fn add_motion_stream(
+        &mut self,
+        path: &str,
+        name: &str,
+        proposed: &ProposedFile,
+        sources: &mut Vec<Source>,
+    ) -> SourceId {
         if sources.iter().any(|source| source.name == name) {
             let message = format!("these motions are called `{name}`, and so is a stream or a cell");
             self.error_hint(path, message, format!("rename the stream or cell `{name}`"));
@@ -40,6 +48,7 @@ impl Resolver<'_, '_> {
             anticipates: false,
             expels: None,
             refills: None,
+            done_by: None,
         };
         sources.push(Source { is_motion: true, ..self.resolve_stream(path, name, &stream) });
         SourceId::at(sources.len() - 1)
@@ -53,8 +62,14 @@ impl Resolver<'_, '_> {
         }
         suspend.into_iter().for_each(|length| _ = self.positive_ticks("sanctions.suspend", length));
         recover.into_iter().for_each(|recovery| _ = self.durations.ticks("sanctions.recover.takes", recovery.takes));
-        let motions = sources.iter().position(|source| source.is_motion && source.name == DISMISSAL);
-        let dismiss = dismiss.as_ref().map(|_| motions.map_or(Dismissal::AtOnce, |at| Dismissal::Proposed(SourceId::at(at))));
+        let stream = |proposed: &ProposedFile| {
+            let name = dismissal_stream(self.shared.dismissals.iter().position(|known| known == proposed).unwrap_or(0));
+            SourceId::at(sources.iter().position(|source| source.is_motion && source.name == name).unwrap_or(0))
+        };
+        let dismiss = dismiss.as_ref().map(|dismiss| match dismiss {
+            Dismissal::AtOnce => Dismissal::AtOnce,
+            Dismissal::Proposed(proposed) => Dismissal::Proposed(stream(proposed)),
+        });
         Sanctions { on: on.clone(), suspend, dismiss, inquiry, recover }
     }
 

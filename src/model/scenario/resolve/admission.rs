@@ -33,6 +33,8 @@ impl Resolver<'_, '_> {
                     let message = format!("the insiders cannot submit proposals: members of `{body}` may not propose `{name}`");
                     self.warn("adversary.insiders", message, "name another group or `kind`, unless that is intended");
                 }
+            } else if self.changes.iter().any(|change| change.is_attack && change.name == *stream) {
+                // The rule keeps the insiders from amending.
             } else if !is_admitted {
                 let message = format!(
                     "expected `{body}` among the bodies that may propose `{name}`, because stream `{stream}` proposes it"

@@ -3,14 +3,14 @@
 use super::Resolver;
 use super::names::ADVERSARY;
 use super::stage::RuleContext;
-use crate::attack::Context;
+use crate::attack::{Context, Move};
 use crate::scenario::file::{AdversaryFile, Length};
 use crate::scenario::{
     Adversary, Body, CaptureConditions, Distribution, Group, Kind, Pays, Price, Prices, Source, error_messages,
 };
 use folkmoot_base::dice::Key;
 use folkmoot_base::rules::Draft;
-use folkmoot_base::units::{BodyId, CellId, GroupId, Money, Ratio, SourceId, Weight};
+use folkmoot_base::units::{BodyId, CellId, ChangeId, GroupId, Money, Ratio, SourceId, Weight};
 
 impl Resolver<'_, '_> {
     /// The stream that carries the adversary's proposals. It yields nothing by itself: the plan says when they come.
@@ -35,6 +35,7 @@ impl Resolver<'_, '_> {
             kind,
             pays: if rules.is_none_or(|kind| kind.moves_money) { pays } else { Pays::Nothing },
             body: body.unwrap_or(BodyId(0)),
+            own_body: body.unwrap_or(BodyId(0)),
             per_day: 0.0,
             cost: Distribution::Fixed(0.0),
             merit: adversary.merit.0,
@@ -54,7 +55,8 @@ impl Resolver<'_, '_> {
         let known = self.names.groups.contains(&insiders.group);
         let count = groups.get(group.idx()).map_or(0, |group| group.count);
         let hint = "remove `[adversary]` if everybody is honest";
-        self.check_positive("adversary.insiders.seats", "insider", Some(insiders.seats), hint);
+        let joins = adversary.plan.iter().any(|step| matches!(step, Move::Join(_)));
+        self.check_positive("adversary.insiders.seats", "insider", Some(insiders.seats).filter(|_| !joins), hint);
         if known && self.is_fully_parsed && insiders.seats > count {
             let message =
                 format!("expected at most {count} insiders, all of group `{}`, found {}", insiders.group, insiders.seats);
@@ -127,6 +129,10 @@ impl Context for RuleContext<'_, '_, '_> {
         let kinds = file.decisions.0.iter().filter(|(name, _)| file.adversary.as_ref().is_some_and(|own| own.kind == *name));
         let limits = kinds.flat_map(|(_, kind)| &kind.route).filter_map(|stage| stage.name.as_deref().zip(stage.when.cost_above));
         let found = limits.clone().find(|(name, _)| *name == stage);
+        if self.resolver.shared.is_edited {
+            // A later version may have dropped the stage, and with it the limit.
+            return found.map_or(Money(u64::MAX / 2), |(_, limit)| limit);
+        }
         if found.is_none() && self.resolver.is_fully_parsed {
             let hint = error_messages::nearest_or_all(stage, &limits.map(|(name, _)| name).collect::<Vec<&str>>());
             let hint = hint
@@ -141,6 +147,19 @@ impl Context for RuleContext<'_, '_, '_> {
             self.refuse(key, "expected a number of votes above 0, found 0", "");
         }
         self.resolver.precision.at_least(votes)
+    }
+
+    fn open_group(&mut self, key: &str, name: &str) -> GroupId {
+        let is_known = self.resolver.names.groups.iter().any(|known| known == name);
+        if is_known && self.resolver.is_fully_parsed && self.resolver.membership(name).joins.is_none() {
+            let hint = format!("give `{name}` a rate of `joins`, which may be 0, or use `recruit`");
+            self.refuse(key, &format!("expected a group that newcomers can join, found `{name}`"), &hint);
+        }
+        self.resolver.group_id(&self.at(key), name)
+    }
+
+    fn amendment(&mut self) -> Option<ChangeId> {
+        self.resolver.changes.iter().position(|change| change.path == self.path).map(ChangeId::at)
     }
 
     fn check_money(&mut self, key: &str, money: Money) {

@@ -1,11 +1,11 @@
 //! Resolves bodies and their meetings.
 
 use super::Resolver;
-use crate::scenario::file::{ByName, Length};
+use crate::scenario::file::{ByName, GroupFile, Length};
 use crate::scenario::{Body, BodyKind, Meetings};
 use folkmoot_base::dice::Key;
 use folkmoot_base::rules::Federation;
-use folkmoot_base::units::{GroupId, Ratio};
+use folkmoot_base::units::{GroupId, Ratio, Ticks};
 
 impl Resolver<'_, '_> {
     /// Bodies of the file, then one per cell.
@@ -15,13 +15,16 @@ impl Resolver<'_, '_> {
         for (name, body) in &file.bodies.0 {
             let meets = self.resolve_meetings(&format!("bodies.{name}.meets"), body.meets.as_ref());
             let made = self.resolve_body(name, body.kind, meets);
-            let federation = body.federation.as_ref().map(|federation| self.resolve_federation(name, federation, &made.groups));
+            let federation =
+                body.federation.as_ref().map(|federation| self.resolve_federation(name, federation, &made.groups_in_any_version));
             let drawn = body.drawn.as_ref().map(|drawn| self.resolve_panel_size(name, drawn, body));
             let elected = body.elected.as_ref().map(|elected| self.resolve_election(name, elected));
             let limit = self.resolve_limit(&format!("bodies.{name}.limit"), body.limit);
             let wallet = self.resolve_wallet(&format!("bodies.{name}.wallet"), body.wallet);
-            let ex_officio = self.resolve_ex_officio(name, body, &made.groups);
-            bodies.push(Body { federation, drawn, elected, ex_officio, limit, wallet, ..made });
+            let ex_officio = self.resolve_ex_officio(name, body, &made.groups_in_any_version);
+            let votes_after =
+                body.votes_after.map_or(Ticks(0), |wait| self.durations.ticks(&format!("bodies.{name}.votes_after"), wait));
+            bodies.push(Body { federation, drawn, elected, ex_officio, votes_after, limit, wallet, ..made });
         }
         for (name, cell) in &file.cells.0 {
             let meets = self.resolve_meetings(&format!("cells.{name}.meets"), cell.meets.as_ref());
@@ -36,10 +39,14 @@ impl Resolver<'_, '_> {
     }
 
     fn resolve_body(&mut self, name: &str, kind: BodyKind, meets: Option<Meetings>) -> Body {
-        let seated = self.file.people.0.iter().map(|(group, people)| (group, people.seats.iter().any(|seat| seat == name)));
-        let own = self.file.cells.0.iter().map(|(cell, _)| (cell, cell == name));
-        let groups: Vec<GroupId> = seated.chain(own).zip(0..).filter(|((_, sits), _)| *sits).map(|(_, id)| GroupId(id)).collect();
-        if groups.is_empty() && self.is_fully_parsed {
+        let seated_by = |sits: &dyn Fn(&str, &GroupFile) -> bool| -> Vec<GroupId> {
+            let seated = self.file.people.0.iter().map(|(group, people)| sits(group, people));
+            let own = self.file.cells.0.iter().map(|(cell, _)| cell == name);
+            seated.chain(own).zip(0..).filter(|(sits, _)| *sits).map(|(_, id)| GroupId(id)).collect()
+        };
+        let groups = seated_by(&|_, people| people.seats.iter().any(|seat| seat == name));
+        let groups_in_any_version = seated_by(&|group, people| self.ever_sits(group, people, name));
+        if groups_in_any_version.is_empty() && self.is_fully_parsed {
             let hint = format!("give a group `seats = [\"{name}\"]`, or remove the body");
             self.warn(&format!("bodies.{name}"), format!("body `{name}` has no seats"), hint);
         }
@@ -56,7 +63,15 @@ impl Resolver<'_, '_> {
             wallet: None,
             ex_officio: Vec::new(),
             removal: None,
+            groups_in_any_version,
+            votes_after: Ticks(0),
         }
+    }
+
+    /// Returns whether a group has seats in a body in any version.
+    pub(super) fn ever_sits(&self, group: &str, people: &GroupFile, body: &str) -> bool {
+        people.seats.iter().any(|seat| seat == body)
+            || self.shared.changing_seats.iter().any(|seat| seat.0 == group && seat.1 == body)
     }
 
     fn resolve_federation(&mut self, body: &str, federation: &Federation<ByName<Ratio>>, groups: &[GroupId]) -> Federation {

@@ -50,6 +50,18 @@ fn reference_cost(file: &ScenarioFile) -> f64 {
     median_of_mixture(&work.chain(streams).collect::<Vec<_>>()).unwrap_or(1.0)
 }
 
+/// Takes out of the stages what [`fill`] would put there, so that it follows an edit as it would in the author's file.
+pub fn unfill_stage_defaults(file: &mut ScenarioFile) {
+    fn stages(file: &mut ScenarioFile) -> impl Iterator<Item = &mut StageFile> {
+        file.decisions.0.iter_mut().flat_map(|(_, kind)| &mut kind.route)
+    }
+    let written: Vec<_> = stages(file).map(|stage| (stage.at.take(), stage.judging.take())).collect();
+    fill_stage_defaults(file);
+    for (stage, (at, judging)) in stages(file).zip(written) {
+        (stage.at, stage.judging) = (at.filter(|_| at != stage.at), judging.filter(|_| judging != stage.judging));
+    }
+}
+
 fn fill_stage_defaults(file: &mut ScenarioFile) {
     let bodies = file.bodies.0.iter().filter(|(_, body)| body.meets.is_some()).map(|(name, _)| name.clone());
     let cells = file.cells.0.iter().filter(|(_, cell)| cell.meets.is_some()).map(|(name, _)| name.clone());

@@ -11,8 +11,11 @@ mod accountability;
 mod admission;
 mod adversary;
 mod bodies;
+mod changes;
+mod conditions;
 mod defaults;
 mod durations;
+mod membership;
 mod names;
 mod organisation;
 mod panels_and_elections;
@@ -21,6 +24,7 @@ mod protest;
 mod reference_cost;
 mod rounded_shares;
 mod routes;
+mod shared;
 mod size_limit;
 mod spending;
 mod stage;
@@ -28,7 +32,8 @@ mod weight;
 mod weight_precision;
 mod work;
 
-pub use defaults::fill;
+pub use defaults::{fill, unfill_stage_defaults};
+pub use shared::Shared;
 pub use weight_precision::rounded_down;
 
 use super::document::Document;
@@ -37,17 +42,22 @@ use super::key_examples::way_out;
 use super::problem::{Problem, Severity};
 use super::resource_demand::{Demand, MOST_RUNS};
 use super::result_tables::Tables;
+use super::version_files::{Declared, MAX_CHANGES, declared_changes};
 use super::{Scenario, Space, Versions, report};
 use durations::Clockwork;
 use folkmoot_base::rules::Defect;
-use folkmoot_base::units::{Clock, MAX_AXES, Point, Ratio, Ticks};
+use folkmoot_base::units::{Clock, MAX_AXES, Point, Ticks};
 use names::Symbols;
+use std::borrow::Cow;
 use weight_precision::Grain;
 
 /// The walk through one file.
 struct Resolver<'a, 't> {
     document: &'a Document<'t>,
     file: &'a ScenarioFile,
+    shared: &'a Shared,
+    /// The changes of the file, then the adversary's.
+    changes: &'a [Declared],
     names: Symbols,
     durations: Clockwork,
     precision: Grain,
@@ -56,19 +66,23 @@ struct Resolver<'a, 't> {
     is_fully_parsed: bool,
 }
 
-/// What the filled file means, and what is wrong with it. `complete` tells whether all of it could be read.
+/// What the filled file means, and what is wrong with it. `shared` is `None` unless all of it could be read.
 pub fn resolve(
     document: &Document,
     file: &ScenarioFile,
     name: &str,
-    complete: bool,
+    shared: Option<&Shared>,
     results: &Tables,
 ) -> (Scenario, Vec<Problem>) {
     let durations = Clockwork::new(file.tick);
     let names = Symbols::of(document);
+    let (complete, changes) = (shared.is_some(), declared_changes(file));
+    let shared = shared.map_or_else(|| Cow::Owned(Shared::of(file, std::iter::empty())), Cow::Borrowed);
     let mut resolver = Resolver {
         document,
         file,
+        shared: &shared,
+        changes: &changes[..changes.len().min(MAX_CHANGES)],
         names,
         durations,
         precision: Grain::default(),
@@ -81,14 +95,9 @@ pub fn resolve(
     resolver.check_whole_scenario(&scenario);
     let Resolver { durations, mut problems, .. } = resolver;
     problems.extend(durations.problems(document));
-    if complete && problems.iter().all(|problem| problem.severity == Severity::Warning) {
+    if complete && !shared.is_edited && problems.iter().all(|problem| problem.severity == Severity::Warning) {
         scenario.demand = Demand::from_scenario(&scenario, (results.n_series)(&scenario));
         scenario.too_large = size_limit::too_large(document, file, &scenario).map(Box::new);
-    }
-    if scenario.organisation.leverage.measured {
-        let mut unmoved = scenario.clone();
-        unmoved.organisation.leverage.deference = Ratio::percent(0);
-        scenario.unmoved = Some(Box::new(unmoved));
     }
     (scenario, problems)
 }
@@ -105,6 +114,7 @@ impl Resolver<'_, '_> {
         self.check_unused_trust(&groups, &kinds);
         self.check_unused_turnout(&groups, &bodies, &kinds);
         let sources = self.resolve_streams(&mut bodies, &kinds);
+        let changes = self.resolve_changes(&sources);
         self.check_proposers_admitted(&kinds, &sources);
         let organisation = self.resolve_organisation(&groups, &sources);
         Scenario {
@@ -138,6 +148,7 @@ impl Resolver<'_, '_> {
             sources,
             kinds,
             resolved: String::new(),
+            changes,
             versions: Versions::default(),
         }
     }
@@ -197,7 +208,10 @@ impl Resolver<'_, '_> {
         if scenario.kinds.is_empty() {
             self.report_error("decisions", "expected at least one kind of decision, found none");
         }
-        if file.adversary.is_none() && scenario.sources.iter().all(|source| source.per_day <= 0.0) {
+        if file.adversary.is_none()
+            && !self.shared.has_arrivals
+            && scenario.changes.iter().all(|change| change.proposed.is_none())
+        {
             let problem = self.document.at("cells", "nothing is ever proposed");
             self.problems.push(problem.hint("give a cell `work`, or a body a stream under `[proposals.NAME]`").warning());
         }

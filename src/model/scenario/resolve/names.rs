@@ -3,9 +3,10 @@
 use super::Resolver;
 use crate::scenario::document::Document;
 use crate::scenario::result_tables::Tables;
+use crate::scenario::version_files::MAX_CHANGES;
 use crate::scenario::{Scenario, error_messages};
 use folkmoot_base::text::snake_case;
-use folkmoot_base::units::{BodyId, CellId, GroupId, KindId};
+use folkmoot_base::units::{BodyId, CellId, ChangeId, GroupId, KindId};
 use std::collections::BTreeSet;
 
 /// All names of a file, in the order of their ids.
@@ -18,6 +19,8 @@ pub struct Symbols {
     pub cells: Vec<String>,
     /// Kinds of decision.
     pub kinds: Vec<String>,
+    /// Changes.
+    pub changes: Vec<String>,
 }
 
 /// Words that metrics and designs use for groups of their own making.
@@ -33,7 +36,7 @@ impl Symbols {
     pub fn of(document: &Document) -> Symbols {
         let cells = document.names("cells");
         let [groups, bodies] = ["people", "bodies"].map(|section| [document.names(section), cells.clone()].concat());
-        Symbols { groups, bodies, cells, kinds: document.names("decisions") }
+        Symbols { groups, bodies, cells, kinds: document.names("decisions"), changes: document.names("changes") }
     }
 }
 
@@ -69,7 +72,10 @@ impl Resolver<'_, '_> {
     pub(super) fn check_display_names(&mut self, scenario: &Scenario) {
         let stages = scenario.kinds.iter().flat_map(|kind| kind.route.iter().map(|stage| stage.name.as_str()));
         let sources = scenario.sources.iter().map(|source| source.name.as_str());
-        let own = [&self.names.groups, &self.names.bodies, &self.names.kinds].into_iter().flatten().map(String::as_str);
+        let own = [&self.names.groups, &self.names.bodies, &self.names.kinds, &self.names.changes]
+            .into_iter()
+            .flatten()
+            .map(String::as_str);
         let known: BTreeSet<&str> = own.chain(sources).chain(stages).collect();
         let known: Vec<String> = known.into_iter().map(str::to_owned).collect();
         let file = self.file;
@@ -118,6 +124,11 @@ impl Resolver<'_, '_> {
     /// The id of a cell.
     pub(super) fn cell_id(&mut self, path: &str, name: &str) -> CellId {
         CellId::at(self.look_up_name(path, name, "cell", |names| &names.cells))
+    }
+
+    /// The id of a change. That there are too many is reported elsewhere.
+    pub(super) fn change_id(&mut self, path: &str, name: &str) -> ChangeId {
+        ChangeId::at(self.look_up_name(path, name, "change", |names| &names.changes) % MAX_CHANGES)
     }
 
     /// The id of a body.

@@ -90,7 +90,7 @@ impl Resolver<'_, '_> {
     }
 
     fn resolve_reputation(&mut self, reputation: &Reputation<Length>, groups: &[Group]) -> Reputation {
-        let members = groups.iter().map(|group| u64::from(group.count)).sum::<u64>().max(1);
+        let members = groups.iter().map(|group| u64::from(group.n_rows())).sum::<u64>().max(1);
         if reputation.start > Weight(u64::MAX / 4 / members) {
             let most = Weight(u64::MAX / 4 / members).votes().floor();
             self.report_error("reputation.start", format!("expected at most {most} points, found {}", reputation.start.votes()));

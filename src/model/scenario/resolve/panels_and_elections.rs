@@ -15,7 +15,9 @@ impl Resolver<'_, '_> {
     pub(super) fn check_panel_sizes(&mut self, seats: &Participants) {
         for body in seats.bodies {
             let there = body.members(seats.groups);
-            if let Some(drawn) = body.drawn.filter(|drawn| self.is_fully_parsed && *drawn > there && there > 0) {
+            if let Some(drawn) =
+                body.drawn.filter(|drawn| self.is_fully_parsed && *drawn > there && there > 0 && !seats.can_grow(body))
+            {
                 let message = format!("{drawn} seats are drawn from {there} members: all of them sit, and no more");
                 self.warn(&format!("bodies.{}.drawn.seats", body.name), message, format!("draw at most {there}"));
             }
@@ -112,7 +114,7 @@ impl Resolver<'_, '_> {
             self.error_hint(&path, message, "remove `casting_vote`");
             return None;
         }
-        Some(self.seated_group_id(&path, group, (&body.name, &body.groups)))
+        Some(self.seated_group_id(&path, group, (&body.name, &body.groups_in_any_version)))
     }
 
     /// The id of a group that must have seats in a body.

@@ -5,7 +5,7 @@ use super::weight_precision::MAX_DECIMALS;
 use crate::scenario::file::{Attention, BenefitsFrom, GroupFile, Law, MemberFile, NonNegative, Traits};
 use crate::scenario::problem::Problem;
 use crate::scenario::{
-    Body, BodyKind, Distribution, Group, Kind, MOST_MONEY, Member, NAMED_TWICE, Trust, and_alike, has_deadline, repeated,
+    Body, BodyKind, Distribution, Group, Kind, Lending, MOST_MONEY, Member, NAMED_TWICE, Trust, and_alike, has_deadline, repeated,
 };
 use folkmoot_base::dice::Key;
 use folkmoot_base::rules::route::Decider;
@@ -21,16 +21,23 @@ impl Resolver<'_, '_> {
             self.check_group(&path, name, group);
             let members = group.members.iter().map(|row| self.resolve_member(row, group.decimals)).collect();
             let made = self.resolve_group(&path, name, group.count.unwrap_or(0), &group.traits(), members);
-            groups.push(Group { trusts: self.resolve_trusts(&path, group), ..made });
+            let in_kind = group.in_kind.unwrap_or_default();
+            self.check_max_amount(&format!("{path}.in_kind"), Distribution::Fixed(in_kind.major()), 1.0);
+            let lends = group
+                .lends
+                .as_ref()
+                .map(|lends| Lending { cell: self.cell_id(&format!("{path}.lends.cell"), &lends.cell), days: lends.days });
+            groups.push(Group { trusts: self.resolve_trusts(&path, group), in_kind, lends, ..made });
         }
         for (name, cell) in &file.cells.0 {
             groups.push(self.resolve_group(&format!("cells.{name}.people"), name, cell.members, &cell.people, Vec::new()));
         }
         self.check_duplicate_members();
+        self.check_memberships(&groups);
         let mut next = 0_u32;
         for group in &mut groups {
             group.first = PartyId(next);
-            next = next.saturating_add(group.count);
+            next = next.saturating_add(group.n_rows());
         }
         groups
     }
@@ -106,7 +113,7 @@ impl Resolver<'_, '_> {
 
     fn check_group(&mut self, path: &str, name: &str, group: &GroupFile) {
         match group.count {
-            Some(0) => {
+            Some(0) if self.membership(name).spare_rows == 0 => {
                 let hint = "give it a `count` of at least 1, or remove the group";
                 self.error_hint(&format!("{path}.count"), format!("group `{name}` has nobody in it"), hint);
             }
@@ -189,6 +196,9 @@ impl Resolver<'_, '_> {
             tokens,
             purse: money_from_major_units(purse),
             trusts: Vec::new(),
+            membership: self.membership(name),
+            in_kind: Money(0),
+            lends: None,
             members,
         }
     }

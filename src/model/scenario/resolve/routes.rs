@@ -34,12 +34,20 @@ impl<'a> Participants<'a> {
     /// Seats of the decider, of the smallest cell for `own_cell`; `None` if there is no such number, or a group without anybody
     /// is to blame for it.
     pub fn of(&self, decider: Decider) -> Option<u32> {
-        let count = |body: &Body| Some(body.members(self.groups)).filter(|seats: &u32| *seats > 0 || body.groups.is_empty());
+        let count = |body: &Body| {
+            Some(body.members(self.groups)).filter(|seats: &u32| !self.can_grow(body) && (*seats > 0 || body.groups.is_empty()))
+        };
         match decider {
             Decider::Body(id) => self.bodies.get(id.idx()).and_then(|body| count(body).map(|_| body.seats(self.groups))),
             Decider::OwnCell => self.bodies.iter().filter(|body| body.kind == BodyKind::Cell).filter_map(count).min(),
             Decider::Nobody => None,
         }
+    }
+
+    /// Returns whether a body can come to have more members than it starts with in this version.
+    pub fn can_grow(&self, body: &Body) -> bool {
+        let grows = |group: &&Group| group.membership.joins.is_some() || group.count == 0 && group.membership.spare_rows > 0;
+        body.groups.is_empty() && !body.groups_in_any_version.is_empty() || self.groups_of(body).iter().any(grows)
     }
 
     fn holds_meetings(&self, decider: Decider) -> bool {

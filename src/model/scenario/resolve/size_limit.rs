@@ -57,12 +57,12 @@ struct CostlyKey {
 fn costliest_key(demand: &Demand, scenario: &Scenario) -> CostlyKey {
     let [people, proposals, _] = demand.memory;
     let (group, place) =
-        scenario.groups.iter().zip(0..).max_by_key(|(group, _)| group.count).expect("a sound scenario has a group");
+        scenario.groups.iter().zip(0..).max_by_key(|(group, _)| group.n_rows()).expect("a sound scenario has a group");
     // Everybody has something to keep for every open proposal: the larger of the two numbers is to blame.
     if people >= proposals && demand.parties as f64 >= demand.open() {
-        let memory_bytes = people * f64::from(group.count) / demand.parties as f64;
+        let memory_bytes = people * f64::from(group.n_rows()) / demand.parties as f64;
         let (path, count_label) = (group_count_path(scenario, group, place), format!("members in `{}`", group.name));
-        return CostlyKey { path, count: f64::from(group.count), count_label, memory_bytes };
+        return CostlyKey { path, count: f64::from(group.n_rows()), count_label, memory_bytes };
     }
     let stream = busiest_stream(demand);
     let memory_bytes = (people + proposals) * stream.ideas / demand.proposals();

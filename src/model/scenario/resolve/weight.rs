@@ -50,7 +50,12 @@ impl Resolver<'_, '_> {
     fn check_weight_is_held(&mut self, path: &str, mechanism: &Mechanism, decider: Decider, seats: &Participants) {
         let basis = mechanism.weighting().basis;
         for (measure, what, key) in [(Measure::Tokens, "tokens", "tokens"), (Measure::Contribution, "money", "pledge")] {
-            let poor = |groups: &[&Group]| !groups.is_empty() && !groups.iter().any(|group| may_have_weight(group, measure));
+            let poor = |groups: &[&Group]| {
+                !groups.is_empty()
+                    && !groups
+                        .iter()
+                        .any(|group| may_have_weight(group, measure) || measure == Measure::Contribution && group.in_kind.0 > 0)
+            };
             let body = seats.deciding(decider).find(|body| poor(&seats.groups_of(body)));
             let Some(body) = body.filter(|_| basis.reads(measure)) else { continue };
             if measure == Measure::Tokens && self.can_buy() && seats.groups.iter().any(|group| may_have_weight(group, measure)) {
@@ -79,11 +84,20 @@ impl Resolver<'_, '_> {
             Measure::Tokens | Measure::Contribution | Measure::Reputation => None,
         };
         let all = |groups: Vec<&Group>| groups.iter().map(votes).try_fold(0, |sum: u64, votes| Some(sum.saturating_add(votes?)));
-        let unfederated = seats.deciding(decider).filter(|body| body.federation.is_none());
+        let unfederated = seats.deciding(decider).filter(|body| body.federation.is_none() && !seats.can_grow(body));
         let votes = unfederated.filter_map(|body| all(seats.groups_of(body))).filter(|votes| *votes > 0).min().map(Weight);
         // A group that nobody knows is told of elsewhere.
-        let members = |id: &GroupId| seats.groups.get(id.idx()).map_or(u32::MAX, |group| group.count);
-        let groups = seats.deciding(decider).map(|body| body.groups.iter().map(members).collect()).collect();
+        let members = |id: &GroupId| {
+            seats
+                .groups
+                .get(id.idx())
+                .map_or(u32::MAX, |group| if group.membership.joins.is_some() { u32::MAX } else { group.count })
+        };
+        let groups = seats
+            .deciding(decider)
+            .filter(|body| !body.groups.is_empty() || !seats.can_grow(body))
+            .map(|body| body.groups.iter().map(members).collect())
+            .collect();
         Electors { seats: seats.of(decider), groups, votes }
     }
 

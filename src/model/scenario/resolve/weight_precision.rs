@@ -12,7 +12,7 @@
 use super::Resolver;
 use crate::scenario::Distribution;
 use crate::scenario::file::token_amount::TokenAmount;
-use crate::scenario::file::{Law, MemberFile, ScenarioFile, Traits};
+use crate::scenario::file::{GroupFile, Law, MemberFile, Traits};
 use folkmoot_base::units::{Money, Weight, common_measure};
 use num_bigint::BigUint;
 
@@ -89,7 +89,7 @@ impl Resolver<'_, '_> {
             || groups().flat_map(|group| group.members.iter().filter_map(|row| Some((row.tokens.as_ref()?, group.decimals))));
         let in_places = |(held, decimals)| holding_with_decimals(held, decimals, places);
         let listed: BigUint = rows().map(in_places).sum();
-        let drawn = max_drawn_total(file, |row| row.tokens.is_some(), |traits| traits.tokens);
+        let drawn = max_drawn_total(self, |row| row.tokens.is_some(), |traits| traits.tokens);
         let whole = listed + BigUint::from((drawn * Weight::ONE.0 as f64) as u128) * ten_pow(places - DEFAULT_DECIMALS);
         let exact: Vec<BigUint> = rows().filter(|(_, decimals)| decimals.is_some()).map(in_places).collect();
         let (finer, most) = (ten_pow(places - DEFAULT_DECIMALS), BigUint::from(MAX_TOTAL_WEIGHT));
@@ -146,9 +146,13 @@ impl Resolver<'_, '_> {
     fn weight_per_cent(&mut self) -> u64 {
         let listed = |row: &MemberFile| row.pledge.map_or(0.0, |pledge| pledge.0);
         let listed: f64 = self.file.people.0.iter().flat_map(|(_, group)| group.members.iter().map(listed)).sum();
-        let drawn = max_drawn_total(self.file, |row| row.pledge.is_some(), |traits| traits.pledge);
-        let purses = max_drawn_total(self.file, |_| false, |traits| traits.purse.map(|purse| Law(Distribution::Fixed(purse.0))));
-        let (money, most) = (listed + drawn + purses, MAX_TOTAL_WEIGHT as f64);
+        let drawn = max_drawn_total(self, |row| row.pledge.is_some(), |traits| traits.pledge);
+        let purses = max_drawn_total(self, |_| false, |traits| traits.purse.map(|purse| Law(Distribution::Fixed(purse.0))));
+        let in_kind = |(name, group): &(String, GroupFile)| {
+            Some(group.in_kind?.major() * (f64::from(group.count?) + f64::from(self.membership(name).spare_rows)))
+        };
+        let in_kind: f64 = self.file.people.0.iter().filter_map(in_kind).sum();
+        let (money, most) = (listed + drawn + purses + in_kind, MAX_TOTAL_WEIGHT as f64);
         let hundredths = money * Money::MAJOR as f64;
         if hundredths > most {
             let message = format!("expected at most {:.1e} of money in total, found {money:.1e}", most / Money::MAJOR as f64);
@@ -160,12 +164,13 @@ impl Resolver<'_, '_> {
 }
 
 /// What all who have no number of their own may have together, in all but one run of a million.
-fn max_drawn_total(file: &ScenarioFile, has_own: fn(&MemberFile) -> bool, law: fn(&Traits) -> Option<Law>) -> f64 {
-    let groups = file.people.0.iter().map(|(_, group)| {
+fn max_drawn_total(resolver: &Resolver, has_own: fn(&MemberFile) -> bool, law: fn(&Traits) -> Option<Law>) -> f64 {
+    let (file, spare) = (resolver.file, |name| f64::from(resolver.membership(name).spare_rows));
+    let groups = file.people.0.iter().map(|(name, group)| {
         let own = group.members.iter().filter(|row| has_own(row)).count();
-        (law(&group.traits()), f64::from(group.count.unwrap_or(0)) - own as f64)
+        (law(&group.traits()), f64::from(group.count.unwrap_or(0)) + spare(name) - own as f64)
     });
-    let cells = file.cells.0.iter().map(|(_, cell)| (law(&cell.people), f64::from(cell.members)));
+    let cells = file.cells.0.iter().map(|(name, cell)| (law(&cell.people), f64::from(cell.members) + spare(name)));
     let sums = groups.chain(cells).filter(|(_, n)| *n > 0.0).map(|(law, n)| match Law::to_distribution(law) {
         law @ (Distribution::Fixed(_) | Distribution::Uniform { .. }) => n * law.highest(n),
         // One may draw the highest; the others stay around the mean, where there is one.

@@ -21,6 +21,7 @@ impl Resolver<'_, '_> {
     fn resolve_cell(&mut self, i: usize, name: &str, cell: &CellFile) -> Cell {
         let path = format!("cells.{name}");
         match cell.members {
+            0 if self.membership(name).spare_rows > 0 => {}
             0 => self.report_error(&format!("{path}.members"), format!("cell `{name}` has nobody in it")),
             1..OVERSIZED_TEAM_SIZE => {}
             many => {
@@ -56,6 +57,7 @@ impl Resolver<'_, '_> {
             sources.push(self.resolve_stream(&format!("proposals.{name}"), name, stream));
         }
         self.add_motion_streams(bodies, &mut sources);
+        self.add_amendment_streams(bodies, kinds, &mut sources);
         sources.extend(self.adversary_stream(bodies, kinds));
         self.check_kinds_are_used(&sources);
         sources
@@ -71,8 +73,20 @@ impl Resolver<'_, '_> {
         let WorkFile { arrivals, size, kind, merit, risk, selective, anticipates } = work.clone();
         let pays = Pays::Work(CellId::at(i));
         let body = name.to_owned();
-        let stream =
-            ProposalsFile { body, kind, pays, arrivals, size, merit, risk, selective, anticipates, expels: None, refills: None };
+        let stream = ProposalsFile {
+            body,
+            kind,
+            pays,
+            arrivals,
+            size,
+            merit,
+            risk,
+            selective,
+            anticipates,
+            expels: None,
+            refills: None,
+            done_by: None,
+        };
         self.resolve_stream(&format!("cells.{name}.work"), name, &stream)
     }
 
@@ -82,14 +96,21 @@ impl Resolver<'_, '_> {
         self.check_distribution_range(&format!("{path}.risk"), stream.risk.0, f64::INFINITY);
         self.check_stream_has_cell(path, name, stream);
         self.check_has_proposers(path, name, stream);
+        let body = self.body_id(&format!("{path}.body"), &stream.body);
+        let done_by = stream.done_by.as_ref().map(|cell| self.cell_id(&format!("{path}.done_by"), cell));
+        if done_by.is_some() && (stream.pays != Pays::Nothing || stream.refills.is_some()) {
+            let hint = "remove `pays` and `refills`: the cost of a task pays for the cell's work";
+            self.error_hint(&format!("{path}.done_by"), "expected one use of the money, found `done_by` and another", hint);
+        }
         Source {
+            own_body: done_by.map_or(body, |cell| BodyId::at(self.file.bodies.0.len() + cell.idx())),
             name: name.to_owned(),
             key: Key::of(name),
             kind: self.kind_id(&format!("{path}.kind"), &stream.kind),
-            pays: if stream.refills.is_some() { Pays::Budgets } else { stream.pays },
+            pays: if stream.refills.is_some() { Pays::Budgets } else { done_by.map_or(stream.pays, Pays::Work) },
             refills: self.resolve_refill(path, stream),
             is_motion: false,
-            body: self.body_id(&format!("{path}.body"), &stream.body),
+            body,
             per_day: stream.arrivals.per_day(),
             cost: stream.size.0,
             merit: stream.merit.0,
@@ -103,7 +124,10 @@ impl Resolver<'_, '_> {
     fn check_stream_has_cell(&mut self, path: &str, name: &str, stream: &ProposalsFile) {
         let kind = self.file.decisions.0.iter().find(|(kind, _)| *kind == stream.kind);
         let mut stages = kind.iter().flat_map(|(_, kind)| &kind.route);
-        if stages.any(|stage| stage.decider() == Some("own_cell")) && !self.names.cells.contains(&stream.body) {
+        if stages.any(|stage| stage.decider() == Some("own_cell"))
+            && !self.names.cells.contains(&stream.body)
+            && stream.done_by.is_none()
+        {
             let message = format!("stream `{name}` has no cell, but the route of `{}` asks `own_cell`", stream.kind);
             self.error_hint(&format!("{path}.kind"), message, "give the stream a kind of its own, with a body in every stage");
         }
@@ -112,7 +136,8 @@ impl Resolver<'_, '_> {
     /// Somebody must bring a proposal forward. A body that does not exist has its own problem.
     fn check_has_proposers(&mut self, path: &str, name: &str, stream: &ProposalsFile) {
         let body = &stream.body;
-        let seated = self.file.people.0.iter().any(|(_, people)| people.seats.contains(body)) || self.names.cells.contains(body);
+        let seated = self.file.people.0.iter().any(|(group, people)| self.ever_sits(group, people, body))
+            || self.names.cells.contains(body);
         if self.is_fully_parsed && !seated && self.names.bodies.contains(body) {
             let message = format!("nobody can submit proposals for `{name}`: body `{body}` has no seats");
             self.error_hint(&format!("{path}.body"), message, format!("give a group `seats = [\"{body}\"]`"));

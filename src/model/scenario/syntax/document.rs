@@ -151,7 +151,7 @@ impl<'t> Document<'t> {
     }
 
     fn locate_path(&self, path: &str) -> (Option<Range<usize>>, bool) {
-        let mut segments = path.split('.');
+        let mut segments = split_path(path).map(|(_, segment)| segment);
         let first = segments.next().and_then(|first| self.root.get(first));
         let Some(mut node) = first else { return (None, false) };
         for segment in segments {
@@ -162,6 +162,21 @@ impl<'t> Document<'t> {
         }
         (Some(node.span()), true)
     }
+}
+
+/// Splits a dotted path into its parts, each with its offset. A part in quotes may contain dots.
+pub fn split_path(path: &str) -> impl Iterator<Item = (usize, &str)> {
+    let mut next = Some(0);
+    std::iter::from_fn(move || {
+        let (start, rest) = next.map(|start| (start, &path[start..]))?;
+        let quoted = rest.strip_prefix('"').and_then(|inner| inner.split_once('"'));
+        let (at, part, length) = match quoted.filter(|(_, after)| after.is_empty() || after.starts_with('.')) {
+            Some((part, _)) => (start + 1, part, part.len() + 2),
+            None => rest.split('.').next().map(|part| (start, part, part.len()))?,
+        };
+        next = (length < rest.len()).then_some(start + length + 1);
+        Some((at, part))
+    })
 }
 
 /// The entry of a table that the span lies in.

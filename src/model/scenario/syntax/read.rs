@@ -43,6 +43,7 @@ pub fn read(document: &Document) -> Result<(ScenarioFile, Vec<Problem>), Problem
     file.cells = reader.read_section("cells");
     file.proposals = reader.read_section("proposals");
     file.decisions = reader.read_decisions();
+    file.changes = reader.read_section("changes");
     file.space = reader.read_settings("space").unwrap_or_default();
     file.value = reader.read_settings("value").unwrap_or_default();
     file.hours = reader.read_settings("hours").unwrap_or_default();

@@ -4,9 +4,10 @@
 //! of them. New groups, bodies, cells, streams and kinds are never made on the way: a slip in a name must not add a partner.
 //!
 //! Two words hold a study's own control: `none` takes a whole part out (`exit=none`, `adversary=none`, a stage of a route, a move of a
-//! plan), `unchanged` leaves what is there. A path that ends in `+` adds to the end of a list.
+//! plan), `unchanged` leaves what is there. A path that ends in `+` adds to the end of a list. A change
+//! that is set to `none` stays, so that others can name it, and never begins. A part of a path that contains dots goes in quotes.
 
-use crate::scenario::document::{Document, Node, name_of, name_stages, position};
+use crate::scenario::document::{Document, Node, name_of, name_stages, position, split_path};
 use crate::scenario::problem::Problems;
 use crate::scenario::{error_messages, key_examples};
 use std::borrow::Cow;
@@ -14,8 +15,7 @@ use std::ops::Range;
 use toml::Spanned;
 use toml::de::{DeArray, DeTable, DeValue};
 
-/// Top-level tables whose keys are names given by the author.
-pub const SECTIONS: [&str; 5] = ["people", "bodies", "cells", "proposals", "decisions"];
+pub(crate) use crate::edits::SECTIONS;
 
 /// Top-level tables whose keys are fixed.
 pub const SETTINGS: [&str; 16] = [
@@ -72,18 +72,15 @@ pub fn set<'t>(document: &mut Document<'t>, path: &'t str, value: &'t str) -> Re
         Ok(parsed) => shift_spans(parsed, value_start),
         Err(_) => Spanned::new(value_start..value_start + value.len(), DeValue::String(value.into())),
     };
-    let mut offset = start + SET_FLAG_PREFIX.len();
-    let words = path.split('.').count();
+    let offset = start + SET_FLAG_PREFIX.len();
+    let words = split_path(path).count();
     if words > MAX_DEPTH {
         let problem = document
             .problem(Some(offset..offset + path.len()), format!("expected a path of at most {MAX_DEPTH} parts, found {words}"));
         return Err(problem.hint("`folkmoot check FILE --resolved` shows the keys that can be changed").into());
     }
-    let mut segments = Vec::new();
-    for segment in path.split('.') {
-        segments.push(PathSegment { text: segment, span: offset..offset + segment.len() });
-        offset += segment.len() + 1;
-    }
+    let segments: Vec<PathSegment> =
+        split_path(path).map(|(at, text)| PathSegment { text, span: offset + at..offset + at + text.len() }).collect();
     let mut root = std::mem::take(&mut document.root);
     let outcome = insert_at_path(&mut root, &segments, 0, value);
     name_stages(&mut root);
@@ -128,6 +125,9 @@ fn insert_at_path<'t>(table: &mut DeTable<'t>, path: &[PathSegment<'t>], depth: 
         table.remove(here.text);
         return Ok(());
     }
+    if is_last && is_string_equal(&value, NONE) && depth <= 1 && path[0].text == "changes" {
+        return switch_off_changes(table, path);
+    }
     remove_exclusive_keys(table, &path[..depth], here.text);
     if is_last {
         // The old entry goes first, or its key would keep its old place.
@@ -142,6 +142,27 @@ fn insert_at_path<'t>(table: &mut DeTable<'t>, path: &[PathSegment<'t>], depth: 
     }
     let next = table.get_mut(here.text).expect("inserted above if it was not there");
     set_in_node(next, path, depth, value)
+}
+
+/// Marks a change, or all of them, as never beginning. `table` holds the last part of `path`.
+fn switch_off_changes<'t>(table: &mut DeTable<'t>, path: &[PathSegment<'t>]) -> Result<(), PathError> {
+    let here = &path[path.len() - 1];
+    let switch_off = |change: &mut Node<'t>| {
+        if let DeValue::Table(change) = change.get_mut() {
+            change
+                .insert(Spanned::new(here.span.clone(), "never".into()), Spanned::new(here.span.clone(), DeValue::Boolean(true)));
+        }
+    };
+    match (table.get_mut(here.text), path.len()) {
+        (Some(changes), 1) => {
+            if let DeValue::Table(changes) = changes.get_mut() {
+                changes.iter_mut().for_each(|(_, change)| switch_off(change));
+            }
+        }
+        (Some(change), _) => switch_off(change),
+        (None, _) => return check_key_creatable(table, path, path.len() - 1),
+    }
+    Ok(())
 }
 
 /// Where a table says one of several things, such as what majority carries, the new one takes the place of the old.

@@ -44,6 +44,10 @@ pub fn laid_out(mut document: DocumentMut) -> String {
             kind.insert("route", route_as_tables(route));
         }
     });
+    expand_section(&mut document, "changes", |change| {
+        let edits = change.remove("set").map(|edits| ("set", Item::Table(into_table(edits))));
+        change.extend(edits);
+    });
     for settings in SETTINGS {
         let item = document.remove(settings).map(into_table).filter(|settings| !settings.is_empty());
         document.extend(item.map(|item| (settings, Item::Table(item))));

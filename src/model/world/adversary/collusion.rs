@@ -34,7 +34,8 @@ impl World<'_> {
 
     /// Hires the insiders with whom the adversary begins.
     pub(super) fn hire_first_insiders(&mut self, group: GroupId, seats: u32, pick: Option<Pick>) {
-        let members = self.scenario.groups[group.idx()].parties().map(PartyId::at);
+        let members =
+            self.scenario.groups[group.idx()].parties().take(self.scenario.groups[group.idx()].count as usize).map(PartyId::at);
         let mut shortlist = std::mem::take(&mut self.adversary.collusion.ranked_candidates);
         self.rank_members(members, pick, &mut shortlist);
         self.meet_best_ranked(shortlist, seats, |world, party| _ = world.hire_insider(party));
@@ -45,6 +46,23 @@ impl World<'_> {
         let price = self.price_of_insider(party);
         self.parties.bought[party.idx()] = self.try_pay_cost(price);
         self.parties.bought[party.idx()].then_some(price)
+    }
+
+    /// New insiders join a group that is there, as far as the budget goes.
+    pub(super) fn plant_insiders(&mut self, group: GroupId, count: u32) {
+        for _ in 0..count {
+            let Some(party) = self.next_newcomer(group).filter(|_| self.is_group_there(group)) else { break };
+            let Some(price) = self.hire_insider(party) else { break };
+            self.admit_newcomer(group);
+            self.events.push(Event::Recruited(party, price));
+        }
+        self.seat_newcomers();
+    }
+
+    /// An insider moves to another row with its record.
+    pub(in crate::world) fn transfer_insider(&mut self, from: PartyId, to: PartyId) {
+        self.adversary.collusion.recruits.iter_mut().filter(|party| **party == from).for_each(|party| *party = to);
+        self.adversary.track_records.transfer(from, to);
     }
 
     /// Wins members over. They learn of the dishonest requests that are open, and may confess as if those were made now.

@@ -71,6 +71,7 @@ impl World<'_> {
             let found = self.adversary.hidden_thefts.remove(at).proposal;
             self.adversary.track_records.expose(self.proposals.proposer[found.idx()]);
             self.adversary.past_outcomes.last_discovery = Some(self.now);
+            self.proposals.suspected[found.idx()] = true;
             self.events.push(Event::Discovered(found));
             self.cancel_instalments(|_, proposal| proposal == found);
             self.react_to_found_theft(found);

@@ -35,6 +35,10 @@ impl TrackRecords {
         (record.n_rejected_in_a_row < PATIENCE + record.n_paid_since_exposure).then_some(record.n_rejected_in_a_row)
     }
 
+    pub fn transfer(&mut self, from: PartyId, to: PartyId) {
+        self.records.iter_mut().filter(|record| record.party == from).for_each(|record| record.party = to);
+    }
+
     pub fn expose(&mut self, party: PartyId) {
         self.entry(party).is_exposed = true;
     }

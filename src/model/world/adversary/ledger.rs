@@ -35,11 +35,20 @@ impl World<'_> {
     pub(super) fn init_attack_ledger(&mut self) {
         let scenario = self.scenario;
         let asked = || scenario.sources.iter().map(|source| source.per_day * source.cost.median()).sum::<f64>();
-        let funds = match self.parties.pledge.iter().copied().sum::<Money>() + scenario.total_income() {
+        let pledged =
+            scenario.groups.iter().flat_map(|group| &self.parties.pledge[group.parties()][..group.count as usize]).copied();
+        let supply =
+            self.parties.tokens.iter().zip(&self.parties.active).filter(|(_, is_there)| **is_there).map(|(tokens, _)| *tokens);
+        let funds = match pledged.sum::<Money>() + scenario.total_income() {
             Money(0) => Money((asked() * scenario.clock.days(scenario.horizon) * Money::MAJOR as f64) as u64),
             pledged => pledged,
         };
-        self.adversary.ledger = Ledger { funds, supply: self.parties.tokens.iter().copied().sum(), ..Ledger::default() };
+        self.adversary.ledger = Ledger { funds, supply: supply.sum(), ..Ledger::default() };
+    }
+
+    /// A newcomer's tokens add to the supply.
+    pub(in crate::world) fn add_to_token_supply(&mut self, tokens: Weight) {
+        self.adversary.ledger.supply += tokens;
     }
 
     /// What is left of the budget.

@@ -12,7 +12,7 @@ mod outlook;
 
 pub use ledger::Ledger;
 
-use super::{Idea, World};
+use super::{Idea, Subject, World};
 use crate::attack::{Escort, Experience, Lookout, Request, Scheme};
 use crate::event::Outcome;
 use crate::reuse::reusable;
@@ -20,7 +20,7 @@ use crate::scenario::Adversary;
 use folkmoot_base::dice::{Key, Lineage, Purpose};
 use folkmoot_base::math;
 use folkmoot_base::rules::route::{self, Step};
-use folkmoot_base::units::{BodyId, Money, PartyId, Point, ProposalId, SourceId};
+use folkmoot_base::units::{BodyId, ChangeId, Money, PartyId, Point, ProposalId, SourceId};
 
 /// All that the adversary has, knows and hides.
 #[derive(Default)]
@@ -80,6 +80,8 @@ impl World<'_> {
             Scheme::Distract(cost) => _ = self.submit_decoy_proposal(adversary, cost),
             Scheme::Obstruct => self.adversary.blocking = true,
             Scheme::Accuse => (self.adversary.blocking, self.adversary.accuses) = (true, true),
+            Scheme::Amend(change) => self.propose_amendment(change),
+            Scheme::Join(group, count) => self.plant_insiders(group, count),
             Scheme::Recruit(body, seats, pick) => self.recruit_insiders((body, seats, pick)),
             Scheme::Buy { tokens, price } => self.buy_tokens(tokens, price),
             Scheme::Sell(tokens) => self.sell_tokens(tokens),
@@ -117,6 +119,21 @@ impl World<'_> {
         self.settle_bribes(proposal, outcome == Outcome::Executed);
     }
 
+    /// The adversary learns that the motion for a change has been decided.
+    pub(in crate::world) fn record_amendment_decided(&mut self, change: ChangeId) {
+        let decided = &mut self.adversary.past_outcomes.decided_amendments;
+        *decided = decided.with(change, true);
+    }
+
+    /// An insider brings the motion for the adversary's change, unless that has been done or none can.
+    fn propose_amendment(&mut self, change: ChangeId) {
+        let Some(id) = self.root.changes[change.idx()].proposed.filter(|_| self.is_change_waiting(change)) else { return };
+        let Some(proposer) = self.choose_insider_proposer(id, true) else { return };
+        if self.has_token_backing(self.scenario.sources[id.idx()].kind, true) && self.try_pay_cost(self.price_of_request()) {
+            self.move_change(Subject::Change(change), proposer);
+        }
+    }
+
     fn adversary_view(&self, adversary: &Adversary) -> Lookout {
         let treasury = &self.treasury;
         Lookout {
@@ -135,7 +152,7 @@ impl World<'_> {
         let (lookout, source) = (self.adversary_view(adversary), &self.scenario.sources[adversary.source.idx()]);
         let request = apply_moves(adversary, &lookout, request).filter(|_| self.scenario.kinds[source.kind.idx()].moves_money)?;
         let request = request.cut_to(self.largest_allowed_cost(source, request.cost))?;
-        let front = self.choose_insider_proposer(adversary, request.takes_turns)?;
+        let front = self.choose_insider_proposer(adversary.source, request.takes_turns)?;
         if let Some(away) = request.needs_away {
             self.adversary.packed_meeting_body = Some(self.poorly_attended_body(adversary, request.cost, away)?);
         }
@@ -165,14 +182,16 @@ impl World<'_> {
                 .min()
                 .unwrap_or(cost),
         );
-        self.submit_as_adversary(adversary.source, self.choose_insider_proposer(adversary, false)?, cost, Money(0))
+        self.submit_as_adversary(adversary.source, self.choose_insider_proposer(adversary.source, false)?, cost, Money(0))
     }
 
     /// The insider who asks: of those in the body that it asks through who may do so today, the first, or the least suspected.
     /// An exposed insider whose proposals are rejected comes last, and in the end gives up.
-    fn choose_insider_proposer(&self, adversary: &Adversary, takes_turns: bool) -> Option<PartyId> {
-        let source = &self.scenario.sources[adversary.source.idx()];
-        let is_open = self.accepts_submissions() && self.scenario.kinds[source.kind.idx()].admission.is_open_to(source.body);
+    fn choose_insider_proposer(&self, source: SourceId, takes_turns: bool) -> Option<PartyId> {
+        let source = &self.scenario.sources[source.idx()];
+        let is_open = self.accepts_submissions()
+            && source.cell().is_none_or(|cell| self.teams[cell.idx()].is_open)
+            && self.scenario.kinds[source.kind.idx()].admission.is_open_to(source.body);
         if !is_open || self.remaining_attack_budget() < self.price_of_request() {
             return None;
         }
@@ -189,7 +208,7 @@ impl World<'_> {
         let source = &self.scenario.sources[adversary.source.idx()];
         let route = &self.scenario.kinds[source.kind.idx()].route;
         let Step::Enter(stage) = route::begin(route, cost) else { return None };
-        let body = route[stage.idx()].decider.body(source.body).filter(|_| route[stage.idx()].at_meeting)?;
+        let body = route[stage.idx()].decider.body(source.own_body).filter(|_| route[stage.idx()].at_meeting)?;
         let is_insider = |party: &PartyId| self.parties.bought[party.idx()];
         let honest = self.known_absentees(body)?.filter(|party| !is_insider(party)).count();
         let known = if self.seats.members(body).any(|party| is_insider(&party)) { honest } else { 0 };

@@ -18,7 +18,7 @@ impl World<'_> {
         let organisation = &self.scenario.organisation;
         // A finding can bring money back to the organisation, and cost the adversary an insider.
         let may_be_sanctioned = organisation.sanctions.is_some() && !self.adversary.hidden_thefts.is_empty();
-        let is_unsettled = may_be_sanctioned || self.cases.has_pending() || self.instalments.has_pending();
+        let is_unsettled = self.evolves || may_be_sanctioned || self.cases.has_pending() || self.instalments.has_pending();
         if self.adversary.past_outcomes.n_open > 0 || is_pledge_due || organisation.treasury.income.is_some() || is_unsettled {
             return Some(self.now);
         }
@@ -34,7 +34,7 @@ impl World<'_> {
                 acts |= match scheme {
                     Scheme::Steal(request) => can_ask && apply_moves(adversary, &lookout, request).is_some(),
                     Scheme::Distract(_) | Scheme::Obstruct | Scheme::Accuse => can_ask,
-                    Scheme::Recruit(..) | Scheme::Buy { .. } | Scheme::Sell(_) => true,
+                    Scheme::Amend(_) | Scheme::Join(..) | Scheme::Recruit(..) | Scheme::Buy { .. } | Scheme::Sell(_) => true,
                 }
             };
             adversary.plan.iter().for_each(|step| step.turn(&lookout, &mut does));

@@ -91,6 +91,20 @@ impl ReadingQueue {
         }
     }
 
+    /// Items that a party reads in a tick.
+    pub(in crate::world) fn rate_of(&self, party: PartyId) -> f64 {
+        self.independent_schedule.rates[party.idx()]
+    }
+
+    /// Sets the rate of a party that has nothing to read yet.
+    pub(in crate::world) fn set_rate(&mut self, party: PartyId, rate: f64) {
+        self.independent_schedule.rates[party.idx()] = rate;
+        if !self.is_independent_reader(party) {
+            let p = self.queue_index(party);
+            (self.reading_rate[p], self.clock_speed[p]) = (rate, rate);
+        }
+    }
+
     /// The place of a sharer.
     fn queue_index(&self, party: PartyId) -> usize {
         self.index_by_party[party.idx()] as usize

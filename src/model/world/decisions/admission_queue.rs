@@ -99,11 +99,23 @@ impl World<'_> {
     /// `None` where nobody counts.
     fn applicant(&mut self, proposal: ProposalId) -> Option<&mut Applicant> {
         let kind = self.kind_of(proposal);
-        self.scenario.kinds[kind.idx()].admission.is_paced().then(|| {
+        // A change may bring in a limit while proposals are open, so they are counted from the start.
+        (self.evolves || self.scenario.kinds[kind.idx()].admission.is_paced()).then(|| {
             let idx = self.applicant_idx(kind, self.proposals.proposer[proposal.idx()]);
             self.admission_queue.applicants.resize(self.scenario.kinds.len() * self.parties.group.len(), Applicant::default());
             &mut self.admission_queue.applicants[idx]
         })
+    }
+
+    /// A member moves to another row with its proposals, open and past.
+    pub(in crate::world) fn transfer_proposals(&mut self, from: PartyId, to: PartyId) {
+        self.proposals.proposer.iter_mut().filter(|proposer| **proposer == from).for_each(|proposer| *proposer = to);
+        for kind in (0..self.scenario.kinds.len()).map(KindId::at) {
+            let (from, to) = (self.applicant_idx(kind, from), self.applicant_idx(kind, to));
+            if !self.admission_queue.applicants.is_empty() {
+                self.admission_queue.applicants.swap(from, to);
+            }
+        }
     }
 
     fn applicant_idx(&self, kind: KindId, party: PartyId) -> usize {

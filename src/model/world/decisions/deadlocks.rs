@@ -33,6 +33,9 @@ impl World<'_> {
         self.deadlocks.is_locked_by_row.resize(self.seats.n_rows(), false);
         let sources = &self.scenario.sources;
         for (at, source) in sources.iter().enumerate() {
+            if self.is_dormant(source) {
+                continue;
+            }
             for (place, stage) in self.scenario.kinds[source.kind.idx()].route.iter().enumerate() {
                 let (id, stage_id) = (SourceId::at(at), StageId::at(place));
                 let row = self.seats.row_of(id, stage_id);
@@ -43,7 +46,7 @@ impl World<'_> {
                 // Sources of one kind share a stage unless each has its own body decide.
                 let is_same = |(earlier, other): (usize, &Source)| {
                     other.kind == source.kind
-                        && stage.decider.body(other.body) == stage.decider.body(source.body)
+                        && stage.decider.body(other.own_body) == stage.decider.body(source.own_body)
                         && self.deadlocks.is_locked_by_row[self.seats.row_of(SourceId::at(earlier), stage_id)] == is_locked
                 };
                 if !sources[..at].iter().enumerate().any(is_same) {
@@ -53,14 +56,22 @@ impl World<'_> {
         }
     }
 
+    /// Returns whether a stream brings nothing for now, because its proposers or its cell are yet to come or have been sent away.
+    fn is_dormant(&self, source: &Source) -> bool {
+        let is_absent = |body: BodyId| self.scenario.bodies[body.idx()].groups.iter().all(|group| !self.is_group_there(*group));
+        self.evolves && (is_absent(source.body) || is_absent(source.own_body))
+    }
+
     /// Returns the largest electorate that a proposal of the source can have. It lacks the proposer if every proposer must stand aside.
     fn max_electorate(&self, source: &Source, stage: &Stage, row: usize) -> Side {
         let (body, mut electorate, bodies) = (self.seats.row(row).body, self.seats.row(row).electorate, &self.scenario.bodies);
         let Some(body) = body.filter(|_| stage.recuses_proposer && !stage.mechanism.is_alone()) else { return electorate };
         let (deciding, proposing) = (&bodies[body.idx()], &bodies[source.body.idx()].groups);
         if body == source.body || deciding.elected.is_none() && proposing.iter().all(|group| deciding.groups.contains(group)) {
-            let proposers =
-                self.seats.holders(row, &self.parties.active).filter(|(run, ..)| proposing.contains(&deciding.groups[*run]));
+            let proposers = self
+                .seats
+                .holders(row, &self.parties.active)
+                .filter(|(run, ..)| proposing.contains(&deciding.groups_in_any_version[*run]));
             proposers.map(|(.., weight)| weight).min().into_iter().for_each(|weight| electorate.take(weight));
         }
         electorate
@@ -83,11 +94,11 @@ impl World<'_> {
 
     /// Returns whether a later election, or the end of a suspension, could fill an empty seat of the body.
     fn can_refill_seat(&self, body: BodyId) -> bool {
-        let is_candidate = |(party, seat): (PartyId, u32)| {
+        let is_candidate = |(seat, party): (u32, PartyId)| {
             self.parties.active[party.idx()] && !self.seats.is_held(body, seat) && !self.removals.is_removed(party, body)
         };
         let is_suspended = self.suspended_members().any(|party| self.seats.seat_of(body, party).is_some());
-        is_suspended || self.scenario.bodies[body.idx()].elected.is_some() && self.seats.chairs(body).zip(0..).any(is_candidate)
+        is_suspended || self.scenario.bodies[body.idx()].elected.is_some() && self.seats.numbered_chairs(body).any(is_candidate)
     }
 
     /// Returns whether locked stages stop some proposals, and whether they stop all for good. Only sources that still have a proposer
@@ -98,14 +109,17 @@ impl World<'_> {
         }
         let (mut some, mut all) = (false, true);
         for (at, source) in self.scenario.sources.iter().enumerate() {
-            if source.is_motion || !self.seats.members(source.body).any(|party| self.parties.active[party.idx()]) {
+            if source.is_motion
+                || self.is_dormant(source)
+                || !self.seats.members(source.body).any(|party| self.parties.active[party.idx()])
+            {
                 continue;
             }
             let route = &self.scenario.kinds[source.kind.idx()].route;
             let dead_ends = route.iter().enumerate().filter(|(place, stage)| self.is_dead_end(SourceId::at(at), *place, stage));
             some |= dead_ends.clone().next().is_some();
-            let lasting =
-                dead_ends.filter(|(_, stage)| !stage.decider.body(source.body).is_some_and(|body| self.can_refill_seat(body)));
+            let lasting = dead_ends
+                .filter(|(_, stage)| !stage.decider.body(source.own_body).is_some_and(|body| self.can_refill_seat(body)));
             // The route of a proposal changes only at the bounds of the guards.
             let bounds = route.iter().flat_map(|stage| [stage.guard.cost_above, stage.guard.cost_at_most]).flatten();
             let mut costs = bounds.map(|bound| bound + Money(1)).chain([Money(1)]);

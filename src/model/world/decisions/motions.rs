@@ -2,7 +2,7 @@
 
 use crate::world::{Idea, World};
 use folkmoot_base::dice::{Key, Lineage, Purpose};
-use folkmoot_base::units::{BodyId, Money, PartyId, Point, ProposalId, SourceId};
+use folkmoot_base::units::{BodyId, ChangeId, Money, PartyId, Point, ProposalId, SourceId};
 use serde::Serialize;
 
 /// What a motion is about.
@@ -13,6 +13,21 @@ pub enum Subject {
     Dismissal(PartyId),
     /// The removal of a member from a body.
     Removal(PartyId, BodyId),
+    /// A change of the rules.
+    Change(ChangeId),
+    /// Making a temporary change permanent.
+    Confirmation(ChangeId),
+}
+
+/// What the insiders do about a motion.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::world) enum Stance {
+    Support,
+    Oppose,
+    /// It is the adversary's own.
+    Propose,
+    /// They judge it like anybody else.
+    Judge,
 }
 
 /// How a motion meets its readers.
@@ -23,8 +38,7 @@ pub(in crate::world) struct Motion {
     pub merit: f64,
     /// The merit that readers expect before they have read it.
     pub prior: f64,
-    /// Whether the insiders support it; if not, they oppose it.
-    pub has_insiders_support: bool,
+    pub insiders: Stance,
 }
 
 impl World<'_> {
@@ -33,10 +47,21 @@ impl World<'_> {
         let source = &self.scenario.sources[id.idx()];
         let may_bring = |party: &PartyId| self.parties.active[party.idx()] && !self.is_concerned(motion.subject, *party);
         let proposer = self.seats.members(source.body).find(may_bring)?;
-        let number = self.arrivals[id.idx()].take_number();
+        Some(self.submit_motion_by(proposer, id, motion))
+    }
+
+    /// Submits a motion of this proposer.
+    pub(in crate::world) fn submit_motion_by(&mut self, proposer: PartyId, id: SourceId, motion: Motion) -> ProposalId {
+        let (source, number) = (&self.scenario.sources[id.idx()], self.arrivals[id.idx()].take_number());
+        // Errors of judgement belong to a change: a retry draws no new ones, and a confirmation does.
+        let draws = match motion.subject {
+            Subject::Dismissal(_) | Subject::Removal(..) => number,
+            Subject::Change(_) => 0,
+            Subject::Confirmation(_) => 1,
+        };
         let idea = Idea {
             source: id,
-            lineage: Lineage::of(source.key, number),
+            lineage: Lineage::of(source.key, draws),
             arrival_number: number,
             merit: motion.merit,
             proposer,
@@ -45,10 +70,10 @@ impl World<'_> {
             risk: 0.0,
             step: Point::default(),
             step_fraction: 0.0,
-            shared_error: self.rng.normal(Purpose::SharedError, source.key, Key::NONE, number.into()),
+            shared_error: self.rng.normal(Purpose::SharedError, source.key, Key::NONE, draws.into()),
             motion: Some(motion),
         };
-        Some(self.submit_proposal(&idea, Money(0), false))
+        self.submit_proposal(&idea, Money(0), motion.insiders == Stance::Propose)
     }
 
     /// Returns whether a party has no say on a motion because it is among the accused.
@@ -56,6 +81,7 @@ impl World<'_> {
         match subject {
             Subject::Dismissal(_) => self.cases.is_charged(party),
             Subject::Removal(accused, _) => party == accused,
+            Subject::Change(_) | Subject::Confirmation(_) => false,
         }
     }
 }

@@ -1,5 +1,6 @@
 //! The state of an open proposal: what persists across stages, its readers, and its current stage.
 
+use crate::reuse::ReusableBuffer;
 use crate::scenario::Scenario;
 use crate::world::attention::readers::{Flags, Readers};
 use crate::world::decisions::{motions::Motion, stage_state::StageState};
@@ -27,6 +28,8 @@ pub(in crate::world) struct ProposalState {
     /// Whether anybody has named self-dealing in a stage that has ended.
     pub is_accused: bool,
     pub motion: Option<Motion>,
+    /// By party, what a change would do to its say, in units of merit; empty for anything else.
+    pub say_gains: Vec<f64>,
     pub readers: Readers,
 }
 
@@ -39,7 +42,8 @@ impl ProposalState {
     /// Another proposal takes the place of one that is decided.
     pub fn restart(&mut self, proposal: ProposalId) {
         let weight = Arc::clone(&self.stage_state.weight);
-        *self = ProposalState::from_parts(proposal, self.stage_state.emptied(weight), self.readers.restarted());
+        let restarted = ProposalState::from_parts(proposal, self.stage_state.emptied(weight), self.readers.restarted());
+        *self = ProposalState { say_gains: self.say_gains.emptied(), ..restarted };
     }
 
     fn from_parts(proposal: ProposalId, stage_state: StageState, readers: Readers) -> ProposalState {
@@ -54,6 +58,7 @@ impl ProposalState {
             approver: None,
             is_accused: false,
             motion: None,
+            say_gains: Vec::new(),
             readers,
         }
     }

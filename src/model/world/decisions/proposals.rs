@@ -35,6 +35,8 @@ columns! {
         shared_error: f64,
         /// Whether somebody has told others that money would go astray.
         told: bool,
+        /// Whether it was found to be a theft, or stopped amid an accusation or a warning.
+        suspected: bool,
         /// Merit of what its money pays for, standard deviations of honest merit. Hidden from agents.
         merit: f64,
         /// Loss from diversion, units of merit. Hidden from agents.

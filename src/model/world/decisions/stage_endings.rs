@@ -178,9 +178,9 @@ impl<'s> World<'s> {
         }
         if ending == Ending::Pass {
             let approver = &mut self.states[slot.idx()].approver;
-            *approver = approver_after(stage, source.body, *approver);
+            *approver = approver_after(stage, source.own_body, *approver);
         }
-        let is_own = !is_asked || self.seats.row(row_idx).body.is_none_or(|body| body == source.body);
+        let is_own = !is_asked || self.seats.row(row_idx).body.is_none_or(|body| body == source.own_body);
         self.proposals.local[at] &= is_own;
         if let Some(cell) = source.cell().filter(|_| !is_own && part > 0) {
             self.correct_cell_drift(cell);
@@ -205,8 +205,12 @@ impl<'s> World<'s> {
         if !matches!(step, Step::Escalate(_)) {
             self.settle_stakes(proposal, Some(stage_id), ending == Ending::Pass);
         }
-        if matches!(step, Step::Rejected | Step::Lapsed | Step::Withdrawn) && self.states[slot.idx()].is_accused {
-            self.report_accusation(proposal);
+        if matches!(step, Step::Rejected | Step::Lapsed | Step::Withdrawn) && self.proposals.subject[at].is_none() {
+            let is_accused = self.states[slot.idx()].is_accused;
+            self.proposals.suspected[at] = is_accused || self.proposals.told[at];
+            if is_accused {
+                self.report_accusation(proposal);
+            }
         }
         match step {
             Step::Enter(stage) => self.stage_queues.join(proposal, stage, next),

@@ -8,7 +8,7 @@ use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
 use crate::world::money::stakes::StakeTarget;
 use folkmoot_base::rules::route::Stage;
 use folkmoot_base::rules::{Asks, Mechanism};
-use folkmoot_base::units::{ProposalId, StageId};
+use folkmoot_base::units::{GroupId, ProposalId, StageId};
 
 impl World<'_> {
     /// Opens a stage this morning.
@@ -77,6 +77,9 @@ impl World<'_> {
             let World { seats, states, parties, .. } = self;
             let run = &seats.runs(body)[idx];
             let (group, range) = (run.group, run.parties());
+            if !self.scenario.bodies[body.idx()].groups.contains(&GroupId::at(group)) {
+                continue;
+            }
             let members = states[slot.idx()].readers.marks[range.clone()].iter_mut().zip(&parties.active[range.clone()]);
             members.for_each(|(marks, active)| marks.seat(*active));
             self.assign_to_readers(slot, group, range);

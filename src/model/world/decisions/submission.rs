@@ -7,10 +7,11 @@ use crate::scenario::{MOST_MONEY, Scenario, Source};
 use crate::world::World;
 use crate::world::attention::reading::JudgementContext;
 use crate::world::attention::vigilance::InitialScrutiny;
-use crate::world::decisions::{motions::Motion, slot::Slot};
+use crate::world::decisions::{motions::Motion, motions::Stance, slot::Slot};
+use crate::world::members::seat_run::SeatRun;
 use folkmoot_base::dice::{Dice, Key, Lineage, Purpose, Stream, axes};
 use folkmoot_base::math;
-use folkmoot_base::units::{MAX_AXES, Money, PartyId, Point, ProposalId, SourceId, Tick};
+use folkmoot_base::units::{GroupId, MAX_AXES, Money, PartyId, Point, ProposalId, SourceId, Tick};
 
 /// How far a stream of ideas has come.
 #[derive(Clone, Debug)]
@@ -20,6 +21,8 @@ pub(in crate::world) struct Arrivals {
     next_id: u32,
     /// When it comes, in ticks from the start.
     next_time: f64,
+    /// Ideas expected until the next one comes, while the rate is 0; `None` if it has never been above 0.
+    paused_gap: Option<f64>,
     n_encountered: (u32, u32),
 }
 
@@ -116,7 +119,25 @@ impl World<'_> {
         for source in &self.scenario.sources {
             let mut rngs = IdeaRandomStreams::for_source(&self.rng, source.key);
             let next_time = rngs.interarrival_time(self.scenario, source, 0);
-            self.arrivals.push(Arrivals { rngs, next_id: 0, next_time, n_encountered: (0, 0) });
+            self.arrivals.push(Arrivals { rngs, next_id: 0, next_time, paused_gap: None, n_encountered: (0, 0) });
+        }
+    }
+
+    /// Other rules are in force from this morning. A new rate rescales the time to the next idea, so ideas keep their numbers.
+    pub(in crate::world) fn rescale_arrivals(&mut self, before: &Scenario) {
+        let (now, days) = (f64::from(self.now.0), before.clock.days_per_tick());
+        for ((arrivals, old), new) in self.arrivals.iter_mut().zip(&before.sources).zip(&self.scenario.sources) {
+            if old.per_day.total_cmp(&new.per_day).is_eq() {
+                continue;
+            }
+            let first_gap = || -math::ln(arrivals.rngs.draw_uniform(Purpose::Gap, arrivals.next_id));
+            let gap = if old.per_day > 0.0 {
+                (arrivals.next_time - now) * old.per_day * days
+            } else {
+                arrivals.paused_gap.unwrap_or_else(first_gap)
+            };
+            arrivals.paused_gap = Some(gap);
+            arrivals.next_time = if new.per_day > 0.0 { now + gap / (new.per_day * days) } else { f64::INFINITY };
         }
     }
 
@@ -144,12 +165,16 @@ impl World<'_> {
         let mut draw = |purpose| arrivals[id.idx()].rngs.draw_uniform(purpose, number);
         let cost = Money((source.cost.drawn(|| draw(Purpose::Cost)).clamp(0.0, MOST_MONEY) * Money::MAJOR as f64) as u64);
         let size = cost.major() / scenario.value.size_one();
-        let members = seats.n_seats(source.body);
+        if source.own_body != source.body && !seats.chairs(source.own_body).any(|party| parties.active[party.idx()]) {
+            return None;
+        }
+        let is_seated = |run: &&SeatRun| scenario.bodies[source.body.idx()].groups.contains(&GroupId::at(run.group));
+        let members: u32 = seats.runs(source.body).iter().filter(is_seated).map(|run| run.len).sum();
         let chosen = (draw(Purpose::Proposer) * f64::from(members)) as usize;
         let bars_thieves = scenario.kinds[source.kind.idx()].admission.bars_thieves;
         let circle = seats.members(source.body).cycle().skip(chosen).take(members as usize);
         let proposer = { circle }.find(|party| parties.active[party.idx()] && !(bars_thieves && adversary.is_exposed(*party)))?;
-        let target = match source.cell() {
+        let target = match source.cell().filter(|_| source.own_body == source.body) {
             Some(cell) => teams[cell.idx()].position,
             None => ideal_points.of(proposer),
         };
@@ -202,7 +227,7 @@ impl World<'_> {
         let worth = if diverted > Money(0) { -loss.max(f64::MIN_POSITIVE) } else { merit + course_worth };
         let (worth, InitialScrutiny { stakes, need, doubt, strain }, obstructed) = match idea.motion {
             // A motion counts as neither good nor harmful.
-            Some(motion) => (0.0, InitialScrutiny::ROUTINE, !motion.has_insiders_support),
+            Some(motion) => (0.0, InitialScrutiny::ROUTINE, motion.insiders == Stance::Oppose),
             None => (worth, self.initial_scrutiny(source, idea.cost, idea.proposer), self.try_obstruct_proposal(idea.proposer)),
         };
 
@@ -220,6 +245,7 @@ impl World<'_> {
         table.doubt.push(doubt);
         table.shared_error.push(idea.shared_error);
         table.told.push(false);
+        table.suspected.push(false);
         table.merit.push(merit);
         table.loss.push(loss);
         table.risk.push(idea.risk);
@@ -257,7 +283,8 @@ impl World<'_> {
     fn inform_originators(&mut self, slot: Slot) {
         let at = self.states[slot.idx()].proposal.idx();
         self.inform_party(slot, self.proposals.proposer[at]);
-        if self.proposals.adversary[at] || self.proposals.obstructed[at] || self.proposals.subject[at].is_some() {
+        let is_supported = self.states[slot.idx()].motion.is_some_and(|motion| motion.insiders == Stance::Support);
+        if self.proposals.adversary[at] || self.proposals.obstructed[at] || is_supported {
             for p in 0..self.parties.bought.len() {
                 if self.parties.bought[p] {
                     self.inform_party(slot, PartyId::at(p));

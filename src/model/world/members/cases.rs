@@ -2,12 +2,12 @@
 //!
 #![doc = include_str!("../../odd/sanctions.md")]
 
-use crate::event::{Cause, Event, Outcome};
+use crate::event::{Cause, Event, Outcome, Reason};
 use crate::reuse::reusable;
 use crate::scenario::{Dismissal, Sanctions, Trigger};
 use crate::world::World;
 use crate::world::attention::readers::Flags;
-use crate::world::decisions::motions::{Motion, Subject};
+use crate::world::decisions::motions::{Motion, Stance, Subject};
 use folkmoot_base::dice::Purpose;
 use folkmoot_base::units::{GroupId, Money, PartyId, ProposalId, Tick, Ticks};
 
@@ -51,6 +51,16 @@ impl Cases {
         self.open.iter().filter(|case| case.suspended_until.is_some()).map(|case| case.accused)
     }
 
+    /// A member moves to another row with all that is pending against it.
+    pub fn transfer(&mut self, from: PartyId, to: PartyId) {
+        let accused =
+            self.open.iter_mut().map(|case| &mut case.accused).chain(self.findings.iter_mut().map(|finding| &mut finding.0));
+        accused
+            .chain(self.supporters.iter_mut().map(|supporter| &mut supporter.1))
+            .filter(|party| **party == from)
+            .for_each(|party| *party = to);
+    }
+
     /// Returns whether a verdict or a recovery is still to come.
     pub fn has_pending(&self) -> bool {
         !(self.open.is_empty() && self.findings.is_empty() && self.recoveries.is_empty())
@@ -79,7 +89,7 @@ impl World<'_> {
 
     /// A theft is paid: notes who could be charged with having supported it. Every insider does.
     pub(in crate::world) fn note_supporters(&mut self, theft: ProposalId) {
-        if self.scenario.organisation.sanctions.is_none() {
+        if self.root.all_versions().all(|(.., rules)| rules.organisation.sanctions.is_none()) {
             return;
         }
         let at = theft.idx();
@@ -116,7 +126,7 @@ impl World<'_> {
     pub(in crate::world) fn report_accusation(&mut self, proposal: ProposalId) {
         let is_trigger =
             self.scenario.organisation.sanctions.as_ref().is_some_and(|rules| rules.on.contains(&Trigger::Accusation));
-        if is_trigger && self.proposals.subject[proposal.idx()].is_none() {
+        if is_trigger {
             self.cases.findings.push((self.proposals.proposer[proposal.idx()], proposal, Cause::Accusation));
         }
     }
@@ -130,6 +140,7 @@ impl World<'_> {
         if let Some(sanctions) = &self.scenario.organisation.sanctions {
             have_seats_changed |= self.open_cases(sanctions);
         }
+        self.cases.findings.clear();
         self.cases.open.retain(|case| case.suspended_until.is_some() || case.motion.is_some());
         if have_seats_changed {
             self.update_seats(self.now);
@@ -222,7 +233,7 @@ impl World<'_> {
             subject,
             merit: if is_guilty { GUILT_MERIT } else { -GUILT_MERIT },
             prior: if self.adversary.is_exposed(accused) { GUILT_MERIT } else { 0.0 },
-            has_insiders_support: !is_guilty && self.adversary.accuses(),
+            insiders: if !is_guilty && self.adversary.accuses() { Stance::Support } else { Stance::Oppose },
         }
     }
 
@@ -230,7 +241,7 @@ impl World<'_> {
         if self.parties.bought[party.idx()] {
             self.charge_for_dismissal();
         }
-        self.leave_dismissed(party);
+        self.leave_at_once(party, Reason::Dismissed);
         let is_own = |world: &Self, proposal: ProposalId| {
             world.proposals.proposer[proposal.idx()] == party && world.proposals.subject[proposal.idx()].is_none()
         };

@@ -85,15 +85,17 @@ impl<'s> World<'s> {
         let is_ex_officio = self.scenario.bodies[body.idx()].ex_officio.contains(&self.parties.group[party.idx()]);
         let is_barred = self.elected_seats.is_barred[body.idx()][seat] || is_ex_officio;
         let is_barred = is_barred || self.cases.is_suspended(party) || self.removals.is_removed(party, body);
-        self.parties.active[party.idx()] && !is_barred && elected.may_stand(served)
+        self.parties.active[party.idx()] && !is_barred && self.is_seat_granted(party, body, self.now) && elected.may_stand(served)
     }
 
     /// Returns whether a party holds a seat in a body, or would if it were not suspended.
-    pub(super) fn holds_office(&self, party: PartyId, body: BodyId) -> bool {
+    pub(in crate::world) fn holds_office(&self, party: PartyId, body: BodyId) -> bool {
         let rules = &self.scenario.bodies[body.idx()];
         let is_elected = self.elected_seats.offices[body.idx()].iter().any(|office| office.holder == Some(party));
         let is_chosen = rules.elected.is_none() || is_elected || rules.ex_officio.contains(&self.parties.group[party.idx()]);
-        let is_member = self.parties.active[party.idx()] && self.seats.seat_of(body, party).is_some();
+        let is_member = self.parties.active[party.idx()]
+            && self.is_seat_granted(party, body, self.now)
+            && self.seats.seat_of(body, party).is_some();
         is_member && is_chosen && !self.removals.is_removed(party, body)
     }
 
@@ -114,6 +116,12 @@ impl<'s> World<'s> {
         let (offices, served) = (&mut offices[body.idx()], &mut consecutive_terms[body.idx()]);
         election::elect_with_lots(votes, |seat| lot(seats.chair(body, seat)).0, n_open, winning_seats);
         let mut is_regular = false;
+        // A body whose members or electors have not come yet holds its first election when they have.
+        let is_premature = self.evolves && winning_seats.is_empty();
+        offices
+            .iter_mut()
+            .filter(|office| is_premature && office.term_ends.is_none())
+            .for_each(|office| office.next_election = Tick::NEVER);
         for (place, office) in offices.iter_mut().filter(|office| office.next_election <= now).enumerate() {
             let winner = winning_seats.get(place).copied();
             let term_ends = match office.term_ends {
@@ -149,12 +157,16 @@ impl<'s> World<'s> {
         let World { elected_seats: ElectedSeats { offices, earliest_election, .. }, seats, parties, removals, now, .. } = self;
         // Until its first election, which is today, all members of a body count as electors of another.
         let elected =
-            rules.elected.as_ref().filter(|_| now.0 > 0 || offices[body.idx()].iter().any(|office| office.term_ends.is_some()));
+            rules.elected.as_ref().filter(|_| now.0 > 0 || offices[body.idx()].iter().any(|office| office.next_election > *now));
         seats.set_all_held(body, elected.is_none());
         let Some(elected) = elected else { return };
         for office in &mut offices[body.idx()] {
             match office.holder {
-                Some(party) if parties.active[party.idx()] && !removals.is_removed(party, body) => {
+                Some(party)
+                    if parties.active[party.idx()]
+                        && rules.groups.contains(&parties.group[party.idx()])
+                        && !removals.is_removed(party, body) =>
+                {
                     seats.set_held(body, party, true)
                 }
                 Some(_) => office.vacate(elected, *now),
@@ -164,6 +176,14 @@ impl<'s> World<'s> {
         }
         let ex_officio = rules.ex_officio.iter().flat_map(|group| self.scenario.groups[group.idx()].parties());
         ex_officio.for_each(|p| seats.set_held(body, PartyId::at(p), true));
+    }
+
+    /// Members have come, or been given seats: first elections that found nobody are tried again today.
+    pub(in crate::world) fn retry_first_elections(&mut self) {
+        let ElectedSeats { offices, earliest_election, .. } = &mut self.elected_seats;
+        for office in offices.iter_mut().flatten().filter(|office| office.term_ends.is_none()) {
+            (office.next_election, *earliest_election) = (self.now, self.now);
+        }
     }
 
     /// A body whose electors are asked today whether they want another; `None` if this one's are not.

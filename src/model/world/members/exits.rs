@@ -5,9 +5,10 @@ use crate::reuse::reusable;
 use crate::scenario::Group;
 use crate::world::World;
 use crate::world::attention::readers::Flags;
+use folkmoot_base::rules::Exit;
 use folkmoot_base::rules::exit::{self, Takes};
 use folkmoot_base::rules::fork::Fork;
-use folkmoot_base::units::{BodyId, Money, PartyId, Tick, Ticks};
+use folkmoot_base::units::{BodyId, Money, PartyId, Tick, Ticks, VersionId};
 
 /// A notice that has not run out.
 #[derive(Clone, Copy, Debug)]
@@ -22,6 +23,8 @@ pub(in crate::world) struct ExitNotice {
     pub bound: bool,
     /// Money that has been set aside for it; `None`: it is paid from what is free on the day it leaves.
     pub set_aside: Option<Money>,
+    /// The version of the rules whose exit terms it keeps.
+    pub version: VersionId,
 }
 
 /// Who is on the way out.
@@ -68,19 +71,25 @@ impl World<'_> {
     /// Pays in the tranches that are due. Funders below their renewal threshold keep theirs, and so does whoever is on its way out.
     pub(crate) fn pay_in_due_tranches(&mut self) {
         let scenario = self.scenario;
-        // By group, the number of the instalment that is due this morning, and how many there are.
-        let instalment = |group: &Group| {
+        // The number of the instalment that is due this morning from a member who joined then, and how many there are.
+        let now = self.now;
+        let instalment = |group: &Group, joined: Tick| {
             let (count, every) =
                 group.tranches.map_or((1, 1), |tranches| (tranches.count, tranches.every.ticks(scenario.clock).0));
-            (self.now.0.is_multiple_of(every) && self.now.0 / every < count).then_some((self.now.0 / every, count))
+            let age = now.since(joined).0;
+            (age.is_multiple_of(every) && age / every < count).then_some((age / every, count))
         };
-        if scenario.groups.iter().all(|group| instalment(group).is_none()) {
+        if !self.roster.has_late_funders() && scenario.groups.iter().all(|group| instalment(group, Tick(0)).is_none()) {
             return;
         }
         for at in 0..self.treasury.funders().len() {
             let funder = self.treasury.funders()[at];
             let group = &scenario.groups[self.parties.group[funder.party.idx()].idx()];
-            let Some((number, count)) = instalment(group).filter(|_| self.parties.active[funder.party.idx()]) else { continue };
+            let Some((number, count)) =
+                instalment(group, self.joined_at(funder.party)).filter(|_| self.parties.active[funder.party.idx()])
+            else {
+                continue;
+            };
             let is_leaving = self.parties.on_notice[funder.party.idx()];
             if number > 0 && (is_leaving || self.satisfaction_terms(funder.party).level() < group.renewal) {
                 self.events.push(Event::Skipped(funder.party));
@@ -104,7 +113,7 @@ impl World<'_> {
 
     /// What a funder may claim, before any shortage.
     pub(in crate::world) fn exit_claim(&self, funder: usize) -> Money {
-        let right = &self.scenario.organisation.exit;
+        let right = self.exit_terms(self.treasury.funders()[funder].party);
         let whole = match right.takes {
             Takes::OwnUncommitted => self.treasury.own_uncommitted(funder),
             Takes::ProRata => self.treasury.pro_rata(funder),
@@ -112,6 +121,17 @@ impl World<'_> {
             Takes::Nothing => Money(0),
         };
         right.after_penalty(whole)
+    }
+
+    /// The exit right of a party: that of the day of its notice, if it has given one.
+    pub(in crate::world) fn exit_terms(&self, party: PartyId) -> &Exit {
+        let notice = if self.evolves { self.exit_notice_of(party) } else { None };
+        &notice.map_or(self.scenario, |notice| self.root.version(notice.version)).organisation.exit
+    }
+
+    /// A member moves to another row with its notice.
+    pub(super) fn transfer_notice(&mut self, from: PartyId, to: PartyId) {
+        self.exits.notices.iter_mut().filter(|notice| notice.party == from).for_each(|notice| notice.party = to);
     }
 
     /// The notice that a party has given.
@@ -129,7 +149,14 @@ impl World<'_> {
             let reason = self.satisfaction_terms(party).reason();
             let alone = Some(self.now + right.notice.length).filter(|_| right.fork.is_none());
             let leaves = alone.or(self.exits.fork_closes_at).unwrap_or(Tick::NEVER);
-            self.give_notice(ExitNotice { party, leaves, reason, bound: self.exits.fork_closes_at.is_some(), set_aside: None });
+            self.give_notice(ExitNotice {
+                party,
+                leaves,
+                reason,
+                bound: self.exits.fork_closes_at.is_some(),
+                set_aside: None,
+                version: self.version,
+            });
         }
         self.sentiment.stir();
     }
@@ -139,7 +166,14 @@ impl World<'_> {
         if self.parties.on_notice[party.idx()] {
             self.exits.notices.retain(|notice| notice.party != party);
         }
-        self.give_notice(ExitNotice { party, leaves, reason: Reason::Estranged, bound: true, set_aside: None });
+        self.give_notice(ExitNotice {
+            party,
+            leaves,
+            reason: Reason::Estranged,
+            bound: true,
+            set_aside: None,
+            version: self.version,
+        });
     }
 
     /// Takes down a notice.
@@ -228,8 +262,8 @@ impl World<'_> {
         self.update_after_exits();
     }
 
-    /// A dismissed member leaves at once, with what the exit right gives. The caller updates the seats.
-    pub(super) fn leave_dismissed(&mut self, party: PartyId) {
+    /// A member leaves without notice, with what the exit right gives. The caller updates the seats.
+    pub(super) fn leave_at_once(&mut self, party: PartyId, reason: Reason) {
         let set_aside = self.exit_notice_of(party).and_then(|notice| notice.set_aside);
         let mut claim = [self.funder_index(party).map_or(Money(0), |funder| self.exit_claim(funder))];
         exit::settle(self.scenario.organisation.exit.paid, self.treasury.free(), &mut claim);
@@ -237,26 +271,37 @@ impl World<'_> {
             self.pay_leaver(party, claim[0]);
         }
         self.exits.notices.retain(|notice| notice.party != party);
-        self.remove_member(party, set_aside.unwrap_or(claim[0]), Reason::Dismissed);
+        self.remove_member(party, set_aside.unwrap_or(claim[0]), reason);
         self.sentiment.stir();
     }
 
     fn remove_member(&mut self, party: PartyId, paid: Money, reason: Reason) {
+        let contagious = if reason.counts_as_exit() { self.paid_in_by(party) } else { Money(0) };
+        self.vacate_row(party, contagious.0 as f64 / self.treasury.paid_in().0.max(1) as f64);
+        if reason != Reason::Planned {
+            self.schedule_replacement(party);
+        }
+        self.events.push(Event::Left(party, reason, paid));
+    }
+
+    /// Nobody is in a row any more.
+    ///
+    /// * `contagion`: the share of all money that others see leaving with it.
+    pub(super) fn vacate_row(&mut self, party: PartyId, contagion: f64) {
         self.parties.active[party.idx()] = false;
         self.exits.n_exited += 1;
-        let contagious = if reason == Reason::Dismissed { Money(0) } else { self.paid_in_by(party) };
-        self.sentiment.note_departure(party, contagious.0 as f64 / self.treasury.paid_in().0.max(1) as f64);
+        self.sentiment.note_departure(party, contagion);
         self.withdraw_from_open_stages(party, |_| true);
         self.incumbents.withdraw_everywhere(party);
         self.parties.protests[party.idx()] = false;
-        self.events.push(Event::Left(party, reason, paid));
+        self.count_lent_days();
     }
 
     /// Whether anything happened since parties last thought about leaving, and they may act on it today.
     pub(crate) fn should_consider_exits(&mut self) -> bool {
         let right = &self.scenario.organisation.exit;
         let asks = !self.sentiment.is_calm()
-            && (right.takes_notice(self.now) || right.notice.retractable && !self.exits.notices.is_empty());
+            && (right.takes_notice(self.now) || (right.notice.retractable || self.evolves) && !self.exits.notices.is_empty());
         if asks {
             self.sentiment.calm_down();
         }

@@ -94,7 +94,8 @@ impl World<'_> {
         let ticks = scenario.organisation.leverage.horizon.in_days() / scenario.clock.days_per_tick();
         let every = every.ticks(scenario.clock);
         // This morning's has been paid.
-        let (past, by_then) = (self.now.0 / every.0.max(1), (f64::from(self.now.0) + ticks) / f64::from(every.0.max(1)));
+        let age = self.now.since(self.joined_at(party)).0;
+        let (past, by_then) = (age / every.0.max(1), (f64::from(age) + ticks) / f64::from(every.0.max(1)));
         let due = (by_then as u32).min(count - 1).saturating_sub(past);
         Money(pledged.0 / u64::from(count) * u64::from(due))
     }

@@ -25,6 +25,11 @@ impl Ideals {
         self.coordinates.iter_mut().zip(point).take(self.n_axes).for_each(|(column, axis)| column.push(*axis));
     }
 
+    /// Two rows exchange their points.
+    pub(in crate::world) fn swap(&mut self, one: PartyId, other: PartyId) {
+        self.coordinates[..self.n_axes].iter_mut().for_each(|column| column.swap(one.idx(), other.idx()));
+    }
+
     /// What a party wants.
     pub fn of(&self, party: PartyId) -> Point {
         let mut point = Point::default();

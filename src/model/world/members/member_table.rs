@@ -19,7 +19,7 @@ columns! {
         satisfaction: f64,
         /// How little others trust it with money, 0 to 1: 0 until it is caught.
         distrust: f64,
-        /// Whether the party is still there.
+        /// Whether the party is there: it has arrived, and not left.
         active: bool,
         /// Whether the party does what the adversary wants.
         bought: bool,
@@ -27,6 +27,8 @@ columns! {
         leads: bool,
         /// Money pledged.
         pledge: Money,
+        /// Value contributed in kind; no rows where nobody contributes any.
+        in_kind: Money,
         /// Voting tokens.
         tokens: Weight,
         /// Points of reputation; no rows where nobody earns any.
@@ -51,8 +53,26 @@ impl Parties {
     /// * `per_hundredth`: units of weight in a hundredth of money.
     #[inline]
     pub(in crate::world) fn holdings(&self, p: usize, per_hundredth: u64) -> Holding {
-        let contribution = Weight(self.pledge[p].0 * per_hundredth);
+        let contribution = Weight((self.pledge[p] + self.in_kind.get(p).copied().unwrap_or_default()).0 * per_hundredth);
         Holding { contribution, tokens: self.tokens[p], reputation: self.reputation.get(p).copied().unwrap_or_default() }
+    }
+
+    /// A member moves to another row, and takes along all that is its own.
+    pub(super) fn transfer(&mut self, from: usize, to: usize) {
+        self.off_course.swap(from, to);
+        self.judging.swap(from, to);
+        self.exit_threshold.swap(from, to);
+        self.satisfaction.swap(from, to);
+        self.distrust.swap(from, to);
+        self.bought.swap(from, to);
+        self.tokens.swap(from, to);
+        self.on_notice.swap(from, to);
+        if !self.reputation.is_empty() {
+            self.reputation.swap(from, to);
+        }
+        if !self.purse.is_empty() {
+            self.purse.swap(from, to);
+        }
     }
 
     /// Money of a party's own that it may stake.

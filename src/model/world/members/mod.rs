@@ -11,6 +11,7 @@ pub(super) mod member_table;
 pub(super) mod protest;
 pub(super) mod removals;
 pub(super) mod reputation;
+pub(super) mod roster;
 pub(super) mod row_layout;
 pub(super) mod satisfaction;
 pub(super) mod seat_run;

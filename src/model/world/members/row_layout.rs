@@ -49,7 +49,7 @@ impl RowLayout {
                 }
                 layout.first_rows.push(layout.rows.len());
                 for stage in &rules.kinds[source.kind.idx()].route {
-                    let (row, body) = (layout.rows.len(), stage.decider.body(source.body));
+                    let (row, body) = (layout.rows.len(), stage.decider.body(source.own_body));
                     let is_alone = stage.mechanism.is_alone() && body.is_none_or(|body| rules.bodies[body.idx()].drawn.is_none());
                     let electorate = Electorate { body, weighting: stage.mechanism.weighting(), is_alone, chair: stage.chair };
                     let same = electorates.iter().find(|(known, _)| *known == electorate).map(|(_, row)| *row);

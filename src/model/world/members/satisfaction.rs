@@ -115,11 +115,11 @@ impl World<'_> {
         let days = scenario.clock.days(self.proposals.decided[at].since(self.proposals.submitted[at]));
         let shared = self.proposals.merit[at] - feelings.delay_per_day.0 * days;
         let source = self.proposals.source[at];
-        let World { parties, ideal_points, .. } = self;
+        let World { parties, ideal_points, roster, .. } = self;
         for (id, group) in scenario.groups.iter().enumerate() {
             let own = scenario.private_benefit(GroupId::at(id), source);
             let (stake, omega, feared) = (group.stake, group.omega, group.rho * self.proposals.risk[at]);
-            ideal_points.visit_distances(group.parties(), &before, |some, apart| {
+            ideal_points.visit_distances(roster.arrived(id, group), &before, |some, apart| {
                 let places = apart.iter().zip(&parties.off_course[some.clone()]);
                 for (felt, (apart, off)) in parties.satisfaction[some].iter_mut().zip(places) {
                     let seen = shared + stake * (apart - off) + own - feared;

@@ -10,10 +10,12 @@ pub struct SeatRun {
     pub group: usize,
     /// First party.
     pub first: PartyId,
-    /// Number of seats.
+    /// Number of seats: one for each member who has arrived.
     pub len: u32,
     /// Seat number of the first party.
     pub seat: u32,
+    /// Seat numbers that it takes up, those kept for newcomers included.
+    pub capacity: u32,
 }
 
 impl SeatRun {

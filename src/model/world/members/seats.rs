@@ -1,7 +1,7 @@
 //! Who sits in which body, and what each seat weighs in each stage.
 
 use crate::reuse::take_each;
-use crate::scenario::{Group, Scenario};
+use crate::scenario::Scenario;
 use crate::world::Parties;
 use crate::world::members::row_layout::{Electorate, RowLayout, RowSpec};
 use crate::world::members::seat_run::SeatRun;
@@ -46,9 +46,9 @@ impl Seats {
         &self.seat_runs_by_body[body.idx()]
     }
 
-    /// Number of seats of a body.
+    /// Number of chairs of a body, those kept for newcomers included.
     pub fn n_seats(&self, body: BodyId) -> u32 {
-        self.runs(body).iter().map(|run| run.len).sum()
+        self.runs(body).iter().map(|run| run.capacity).sum()
     }
 
     /// Everybody with a chair in a body, in seat order; where seats are elected, not all of them hold theirs.
@@ -56,13 +56,38 @@ impl Seats {
         self.runs(body).iter().flat_map(SeatRun::parties).map(PartyId::at)
     }
 
+    /// Everybody with a chair in a body, with the number of that chair.
+    pub(in crate::world) fn numbered_chairs(&self, body: BodyId) -> impl Iterator<Item = (u32, PartyId)> + '_ {
+        self.runs(body).iter().flat_map(SeatRun::occupied).map(|(seat, party)| (seat, PartyId::at(party)))
+    }
+
+    /// Gives the next newcomer to a group its chairs, without the seats as yet.
+    pub(in crate::world) fn add_newcomer(&mut self, group: GroupId, party: PartyId) {
+        for body in 0..self.seat_runs_by_body.len() {
+            if let Some(run) = self.seat_runs_by_body[body].iter_mut().find(|run| run.group == group.idx()) {
+                run.len += 1;
+                self.set_held(BodyId::at(body), party, false);
+            }
+        }
+    }
+
+    /// Another version of the rules is in force.
+    pub(in crate::world) fn set_rules_version(&mut self, version: VersionId) {
+        self.rules_version = version.0;
+    }
+
     /// The party whose chair this is.
     pub(in crate::world) fn chair(&self, body: BodyId, seat: usize) -> PartyId {
-        let run = self.runs(body).iter().rfind(|run| run.seat as usize <= seat).expect("the first run begins with seat 0");
+        let run = self
+            .runs(body)
+            .iter()
+            .rfind(|run| run.seat as usize <= seat && run.capacity > 0)
+            .expect("the first run begins with seat 0");
         PartyId::at(run.first.idx() + seat - run.seat as usize)
     }
 
-    /// Whether a seat is held: not by a candidate who lost, nor by a suspended or removed member.
+    /// Whether a seat is held: not by a candidate who lost, a suspended or removed member, a newcomer who must still wait, or a
+    /// group that has its seats only in another version of the rules.
     pub fn is_held(&self, body: BodyId, seat: u32) -> bool {
         self.is_vacant.get(body.idx()).is_none_or(|vacant| vacant.get(seat as usize) != Some(&true))
     }
@@ -114,10 +139,11 @@ impl Seats {
         };
         for (runs, body) in self.seat_runs_by_body.iter_mut().zip(&scenario.bodies) {
             let mut seat = 0;
-            for group in &body.groups {
-                let Group { first, count: len, .. } = scenario.groups[group.idx()];
-                runs.push(SeatRun { group: group.idx(), first, len, seat });
-                seat += len;
+            for id in &body.groups_in_any_version {
+                let group = &scenario.groups[id.idx()];
+                let len = if group.membership.later { 0 } else { group.count };
+                runs.push(SeatRun { group: id.idx(), first: group.first, len, seat, capacity: group.n_rows() });
+                seat += group.n_rows();
             }
         }
     }

@@ -9,6 +9,7 @@ impl World<'_> {
     pub(in crate::world) fn update_seats(&mut self, morning: Tick) {
         for body in (0..self.scenario.bodies.len()).map(BodyId::at) {
             self.mark_office_holders(body);
+            self.mark_seats_not_granted(body, morning);
             self.cases
                 .suspended()
                 .chain(self.removals.removed_from(body))
@@ -17,6 +18,28 @@ impl World<'_> {
         self.recount_delegated_votes();
         self.seats.rebuild_stage_rows(self.scenario, &self.parties);
         self.hand_over_proposals(morning);
+    }
+
+    /// Returns whether the rules in force give a party its seat in a body on this morning, elections aside.
+    pub(super) fn is_seat_granted(&self, party: PartyId, body: BodyId, morning: Tick) -> bool {
+        let rules = &self.scenario.bodies[body.idx()];
+        !self.evolves || rules.groups.contains(&self.parties.group[party.idx()]) && self.seated_from(party, body) <= morning
+    }
+
+    /// Returns the morning on which a party's waiting time for a body is over. Those who were there on the first day do not wait.
+    pub(super) fn seated_from(&self, party: PartyId, body: BodyId) -> Tick {
+        let joined = self.joined_at(party);
+        if joined == Tick(0) { joined } else { joined + self.scenario.bodies[body.idx()].votes_after }
+    }
+
+    fn mark_seats_not_granted(&mut self, body: BodyId, morning: Tick) {
+        for run in 0..if self.evolves { self.seats.runs(body).len() } else { 0 } {
+            for party in self.seats.runs(body)[run].parties().map(PartyId::at) {
+                if !self.is_seat_granted(party, body, morning) {
+                    self.seats.set_held(body, party, false);
+                }
+            }
+        }
     }
 
     /// Open stages no longer wait for a party: those of the proposals of which this is true. Ballots that it has cast stay.

@@ -17,7 +17,7 @@ impl WeightTable {
     /// Forgets all weights: those in these runs of seats weigh nothing so far.
     fn restart(&mut self, runs: &[SeatRun]) {
         self.first_party = runs.iter().map(|run| run.parties().start).min().unwrap_or(0);
-        let end = runs.iter().map(|run| run.parties().end).max().unwrap_or(0);
+        let end = runs.iter().map(|run| run.first.idx() + run.capacity as usize).max().unwrap_or(0);
         self.weights.clear();
         self.weights.resize(end - self.first_party, Weight(0));
     }

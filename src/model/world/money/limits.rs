@@ -24,10 +24,17 @@ impl World<'_> {
     /// Fills the wallets at the start, and tops them up when that is due.
     pub(crate) fn top_up_wallets(&mut self) {
         for (at, body) in self.scenario.bodies.iter().enumerate() {
-            if let Some(wallet) = body.wallet.filter(|wallet| wallet.every.map_or(self.now.0 == 0, |every| self.is_due(every))) {
-                let missing = Money(wallet.amount.0.saturating_sub(self.treasury.wallet_of(BodyId::at(at)).0));
-                self.fill_wallet(BodyId::at(at), missing.min(self.free_above_reserve(false)));
+            let is_due = body.wallet.is_some_and(|wallet| wallet.every.map_or(self.now.0 == 0, |every| self.is_due(every)));
+            if is_due && self.scenario.cells.iter().zip(&self.teams).all(|(cell, team)| cell.body.idx() != at || team.is_open) {
+                self.top_up_wallet(BodyId::at(at));
             }
+        }
+    }
+
+    pub(in crate::world) fn top_up_wallet(&mut self, body: BodyId) {
+        if let Some(wallet) = self.scenario.bodies[body.idx()].wallet {
+            let missing = Money(wallet.amount.0.saturating_sub(self.treasury.wallet_of(body).0));
+            self.fill_wallet(body, missing.min(self.free_above_reserve(false)));
         }
     }
 

@@ -156,6 +156,14 @@ impl World<'_> {
         }
     }
 
+    /// Returns all that is staked on a proposal.
+    pub(in crate::world) fn refund_stakes(&mut self, proposal: ProposalId) {
+        for stake in self.stakes.held.extract_if(.., |stake| stake.proposal == proposal) {
+            self.parties.credit_balance(stake.party, stake.amount);
+            self.events.push(Event::PaidBack(stake.party, proposal, stake.amount));
+        }
+    }
+
     /// It is known who was right about an objection, or that nobody will say: its bond is paid back, or lost.
     ///
     /// * `whose`: the party that objected; `None` for all objections of the stage.

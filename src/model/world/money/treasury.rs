@@ -44,7 +44,9 @@ pub struct Treasury {
     budgets: Vec<Money>,
     /// By body; empty until a wallet is filled.
     wallets: Vec<Money>,
-    has_income: bool,
+    /// Whether money comes in other than from the funders who are there at the start.
+    has_other_money: bool,
+    lost: Money,
     /// Free money that came when no funder was left to be credited with it.
     unowned: Money,
     total_pool_shares: u128,
@@ -67,17 +69,16 @@ impl Treasury {
 
     /// A party that promises money.
     pub(in crate::world) fn add_funder(&mut self, party: PartyId, pledged: Money, earmark: Option<CellId>) {
-        self.funders.push(Funder {
-            party,
-            pledged,
-            paid_in: Money(0),
-            earmark,
-            pool_shares: 0,
-            unspent_balance: Money(0),
-            has_left: false,
-        });
+        // Funders stay in party order, though a newcomer's row may come before others.
+        let last = self.funders.partition_point(|funder| funder.party < party);
+        if last < self.funders.len() {
+            self.charging_order.iter_mut().filter(|at| **at >= last).for_each(|at| *at += 1);
+        }
+        self.funders.insert(
+            last,
+            Funder { party, pledged, paid_in: Money(0), earmark, pool_shares: 0, unspent_balance: Money(0), has_left: false },
+        );
         let (funders, order) = (&self.funders, &mut self.charging_order);
-        let last = funders.len() - 1;
         match self.charging_rule {
             Charging::ProRata => {}
             Charging::Earmarked | Charging::OldestFirst => order.push(last),
@@ -264,13 +265,19 @@ impl Treasury {
 
     /// Whether money limits anything.
     pub fn is_limited(&self) -> bool {
-        !self.funders.is_empty() || self.has_income
+        !self.funders.is_empty() || self.has_other_money
     }
 
     /// Whether every unit is somewhere.
     pub(in crate::world) fn is_money_conserved(&self) -> bool {
-        let somewhere =
-            self.uncommitted + self.budgeted() + self.committed + self.spent + self.diverted + self.returned + self.audit_fees;
+        let somewhere = self.uncommitted
+            + self.budgeted()
+            + self.committed
+            + self.spent
+            + self.diverted
+            + self.returned
+            + self.audit_fees
+            + self.lost;
         let rests = || self.funders.iter().map(|funder| funder.unspent_balance).sum::<Money>();
         somewhere == self.paid_in + self.recovered
             && (self.charging_rule == Charging::ProRata || rests() + self.unowned == self.uncommitted)

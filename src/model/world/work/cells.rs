@@ -2,7 +2,7 @@
 //!
 #![doc = include_str!("../../odd/work.md")]
 
-use crate::event::Event;
+use crate::event::{Event, Outcome};
 use crate::reuse::ReusableBuffer;
 use crate::scenario::Cell;
 use crate::world::World;
@@ -42,6 +42,8 @@ pub struct Team {
     pub capacity: f64,
     /// Capacity that had no package to go to in the last tick, person-days.
     pub unused: f64,
+    /// Whether it has formed, and not been closed.
+    pub is_open: bool,
 }
 
 impl Team {
@@ -55,6 +57,7 @@ impl Team {
             motivation: cell.motivation.base.0,
             motivation_adjust_rate,
             work_queue: self.work_queue.emptied(),
+            is_open: true,
             ..Team::default()
         };
     }
@@ -105,17 +108,53 @@ impl World<'_> {
     /// Fills the cells' budgets up on the days that the scenario names.
     pub(crate) fn refill_budgets(&mut self) {
         for (idx, cell) in self.scenario.cells.iter().enumerate() {
-            let Some(budget) = cell.budget.filter(|budget| self.is_due(budget.every)) else { continue };
-            let id = CellId::at(idx);
-            let missing = Money(budget.amount.0.saturating_sub(self.treasury.budget_of(id).0));
-            self.treasury.allocate_budget(id, missing.min(self.free_above_reserve(false)));
+            let Some(budget) = cell.budget.filter(|budget| self.is_due(budget.every) && self.teams[idx].is_open) else {
+                continue;
+            };
+            self.top_up_budget(CellId::at(idx), budget.amount);
         }
+    }
+
+    fn top_up_budget(&mut self, cell: CellId, amount: Money) {
+        let missing = Money(amount.0.saturating_sub(self.treasury.budget_of(cell).0));
+        self.treasury.allocate_budget(cell, missing.min(self.free_above_reserve(false)));
+    }
+
+    /// A cell forms, at the purpose, and gets its budget or wallet. On the first day those follow once money has been paid in.
+    pub(in crate::world) fn open_cell(&mut self, id: CellId) {
+        let (cell, purpose) = (&self.scenario.cells[id.idx()], *self.purpose());
+        let team = &mut self.teams[id.idx()];
+        (team.is_open, team.position) = (true, purpose);
+        self.events.push(Event::CellOpened(id));
+        cell.budget.into_iter().for_each(|budget| self.top_up_budget(id, budget.amount));
+        self.top_up_wallet(cell.body);
+    }
+
+    /// A cell closes: its proposals are withdrawn, its work stops, and its unspent money is free again.
+    pub(in crate::world) fn close_cell(&mut self, id: CellId) {
+        let (cell, is_own) =
+            (&self.scenario.cells[id.idx()], |world: &Self, proposal| world.source_of(proposal).cell() == Some(id));
+        self.teams[id.idx()].is_open = false;
+        self.events.push(Event::CellClosed(id));
+        self.close_proposals(Outcome::Withdrawn, is_own);
+        self.cancel_instalments(is_own);
+        while let Some(WorkPackage { proposal, remaining_work, .. }) = self.teams[id.idx()].work_queue.pop_front() {
+            let honest = self.proposals.cost[proposal.idx()] - self.proposals.diverted[proposal.idx()];
+            let unspent = Money((remaining_work * cell.day_rate * Money::MAJOR as f64) as u64).min(honest);
+            self.treasury.spend(honest - unspent);
+            self.treasury.release_commitment(unspent);
+            self.events.push(Event::Cancelled(proposal, unspent));
+        }
+        self.treasury.close_accounts(id, cell.body);
     }
 
     /// Divides money among the cells' budgets, or wallets where they have one; dust stays free.
     pub(in crate::world) fn distribute_to_budgets(&mut self, amount: Money, uses_reserve: bool) {
-        let n = self.scenario.cells.len().max(1) as u64;
+        let n = self.teams.iter().filter(|team| team.is_open).count().max(1) as u64;
         for idx in 0..self.scenario.cells.len() {
+            if !self.teams[idx].is_open {
+                continue;
+            }
             let (cell, part) = (&self.scenario.cells[idx], Money(amount.0 / n).min(self.free_above_reserve(uses_reserve)));
             match self.scenario.bodies[cell.body.idx()].wallet {
                 Some(_) => self.treasury.fill_wallet(cell.body, Some(CellId::at(idx)), part),
@@ -129,11 +168,17 @@ impl World<'_> {
         let scenario = self.scenario;
         let days = scenario.clock.days_per_tick();
         for (idx, cell) in scenario.cells.iter().enumerate() {
-            let there = scenario.groups[cell.group.idx()].parties().filter(|p| self.parties.active[*p]);
+            if !self.teams[idx].is_open {
+                (self.teams[idx].capacity, self.teams[idx].unused) = (0.0, 0.0);
+                continue;
+            }
+            let lent = self.roster.lent_days(CellId::at(idx));
+            let there =
+                self.roster.arrived(cell.group.idx(), &scenario.groups[cell.group.idx()]).filter(|p| self.parties.active[*p]);
             let members = (there.count() - self.n_suspended_in(cell.group)) as f64;
             let team = &mut self.teams[idx];
             team.update_motivation(cell);
-            team.capacity = members * cell.skill * team.motivation * days;
+            team.capacity = members * cell.skill * team.motivation * days + lent * days;
             let mut left = team.capacity;
             let mut place = 0;
             while let Some(package) = self.teams[idx].work_queue.get_mut(place) {

@@ -146,7 +146,7 @@ fn dishonest_proposals(worker: &mut Worker, scenario: &Scenario, replicate: u64)
                     let Some(proposal) = seen.get_mut(&p) else { continue };
                     let source = &scenario.sources[world.proposals().source()[p.idx()].idx()];
                     let stage = &scenario.kinds[source.kind.idx()].route[stage.idx()];
-                    let body = &scenario.bodies[stage.decider.body(source.body).unwrap_or(source.body).idx()];
+                    let body = &scenario.bodies[stage.decider.body(source.own_body).unwrap_or(source.body).idx()];
                     proposal.stages_visited.push(stage_signature(scenario, stage, body));
                     proposal.stopped_by = match ending {
                         Ending::Pass => continue,

@@ -28,7 +28,7 @@ impl Treasury {
 
     /// Regular income arrives.
     pub(in crate::world) fn receive_income(&mut self, amount: Money) {
-        self.has_income = true;
+        self.has_other_money = true;
         self.paid_in += amount;
         self.credit_remaining_funders(amount);
     }
@@ -41,6 +41,31 @@ impl Treasury {
     /// Returns the money paid for audits.
     pub fn audit_fees(&self) -> Money {
         self.audit_fees
+    }
+
+    /// Returns the money that shocks have destroyed.
+    pub fn lost(&self) -> Money {
+        self.lost
+    }
+
+    /// A share of the free money is lost. Returns how much that is.
+    pub(in crate::world) fn lose(&mut self, share: Ratio) -> Money {
+        let amount = Money(share.floor_of(self.uncommitted.0));
+        self.charge_funders(amount, None);
+        self.lost += amount;
+        amount
+    }
+
+    /// Funders will come later, so money limits what is done from the start.
+    pub(in crate::world) fn expect_funders(&mut self) {
+        self.has_other_money = true;
+    }
+
+    /// A cell closes: what is in its budget and its wallet is free again.
+    pub(in crate::world) fn close_accounts(&mut self, cell: CellId, body: BodyId) {
+        let wallet = self.wallets.get_mut(body.idx()).map(std::mem::take).unwrap_or_default();
+        let budget = std::mem::take(&mut self.budgets[cell.idx()]);
+        self.credit_remaining_funders(budget + wallet);
     }
 
     /// Stolen money comes back.

@@ -1,0 +1,39 @@
+//! What all versions of a scenario must agree on, so that seats and streams have the same ids in all of them.
+
+use crate::scenario::file::ScenarioFile;
+use crate::scenario::{Dismissal, ProposedFile};
+
+/// The union over all versions of what edits can add.
+#[derive(Clone, Default)]
+pub struct Shared {
+    /// Pairs of a group and a body in which it has seats in some versions only.
+    pub changing_seats: Vec<(String, String)>,
+    /// The ways in which a dismissal is proposed.
+    pub dismissals: Vec<ProposedFile>,
+    /// Whether any stream brings ideas.
+    pub has_arrivals: bool,
+    /// Whether a version other than the first is being resolved.
+    pub is_edited: bool,
+}
+
+impl Shared {
+    pub fn of<'f>(first: &'f ScenarioFile, others: impl Iterator<Item = &'f ScenarioFile>) -> Shared {
+        let mut shared = Shared::default();
+        for file in std::iter::once(first).chain(others) {
+            for ((name, group), (_, original)) in file.people.0.iter().zip(&first.people.0) {
+                let seats = group.seats.iter().chain(&original.seats);
+                let differing = seats.filter(|body| group.seats.contains(body) != original.seats.contains(body));
+                shared.changing_seats.extend(differing.map(|body| (name.clone(), body.clone())));
+            }
+            if let Some(Dismissal::Proposed(proposed)) = file.sanctions.as_ref().and_then(|sanctions| sanctions.dismiss.as_ref())
+                && !shared.dismissals.contains(proposed)
+            {
+                shared.dismissals.push(proposed.clone());
+            }
+            let work = file.cells.0.iter().filter_map(|(_, cell)| cell.work.as_ref()).map(|work| work.arrivals);
+            shared.has_arrivals |=
+                work.chain(file.proposals.0.iter().map(|(_, stream)| stream.arrivals)).any(|rate| rate.count > 0.0);
+        }
+        shared
+    }
+}

@@ -1,0 +1,151 @@
+//! Makes the file of each version by applying the edits of its changes to the resolved text, and resolves them all.
+//!
+//! ```text
+//!   file --> sets of changes --> edited files --> what all versions share --> version 0 --> the other versions
+//! ```
+
+mod frozen;
+mod order;
+mod validation;
+
+pub use frozen::freeze;
+pub use order::{Declared, MAX_CHANGES, declared_changes};
+
+use super::document::Document;
+use super::file::ScenarioFile;
+use super::problem::{Problem, Problems, Severity};
+use super::resolve::{self, Shared};
+use super::result_tables::Tables;
+use super::{ChangeSet, Scenario, load, read, write};
+use folkmoot_base::units::{ChangeId, Ratio};
+use order::ChangeOrder;
+
+/// The files of the versions beyond version 0, without what no edit can touch: changes, the adversary and lists of members.
+#[derive(Clone, Default)]
+pub struct VersionFiles(Vec<(ChangeSet, ScenarioFile)>);
+
+/// Applies the edits of changes to a filled file.
+struct Editor<'e> {
+    /// The author's document, for the places of problems.
+    document: &'e Document<'e>,
+    order: ChangeOrder<'e>,
+    text: String,
+}
+
+impl VersionFiles {
+    /// # Errors
+    /// What is wrong with the order of the changes, or with an edit.
+    pub fn of(document: &Document, file: &ScenarioFile) -> Result<VersionFiles, Vec<Problem>> {
+        let changes = declared_changes(file);
+        if changes.is_empty() {
+            return Ok(VersionFiles::default());
+        }
+        let editor = Editor::new(document, file, &changes)?;
+        let sets = editor.order.versions(document).map_err(|problem| vec![problem])?;
+        let mut files: Vec<(ChangeSet, ScenarioFile)> = Vec::new();
+        for set in sets {
+            // An attack fails quietly in a later version, in which the key that it edits is gone.
+            let honest =
+                set.iter().filter(|change| changes[change.idx()].is_attack).fold(set, |set, attack| set.with(attack, false));
+            let without_attack = || files.iter().find(|(other, _)| *other == honest).map(|(_, file)| file.clone());
+            files.push((set, editor.file_under(set).or_else(|problems| without_attack().ok_or(problems))?));
+        }
+        Ok(VersionFiles(files))
+    }
+
+    /// Resolves a file and all its versions. `complete` tells whether all of it could be read.
+    pub fn resolve(
+        &self,
+        document: &Document,
+        file: &ScenarioFile,
+        name: &str,
+        complete: bool,
+        results: &Tables,
+    ) -> (Scenario, Vec<Problem>) {
+        let shared = Shared::of(file, self.0.iter().map(|(_, file)| file));
+        let (mut scenario, mut problems) = resolve::resolve(document, file, name, complete.then_some(&shared), results);
+        if !self.0.is_empty() && problems.iter().all(|problem| problem.severity == Severity::Warning) {
+            let shared = Shared { is_edited: true, ..shared };
+            let (mut whole, mut versions) = (file.clone(), Vec::new());
+            for (set, edited) in &self.0 {
+                whole = with_rules_of(whole, edited);
+                let (mut rules, mut found) = resolve::resolve(document, &whole, name, Some(&shared), results);
+                found.extend(validation::fixed_parts(document, &scenario, &rules));
+                found.retain(|problem| problems.iter().all(|known| !known.message.ends_with(&problem.message)));
+                problems.extend(found.into_iter().map(|problem| at_change(document, &declared_changes(file), *set, problem)));
+                if problems.iter().any(|problem| problem.severity == Severity::Error) {
+                    return (scenario, problems);
+                }
+                rules.groups.iter_mut().for_each(|group| group.members = Vec::new());
+                versions.push((*set, rules));
+            }
+            scenario.set_versions(versions);
+        }
+        if scenario.organisation.leverage.measured {
+            let mut unmoved = scenario.clone();
+            unmoved.edit_every_version(|rules| rules.organisation.leverage.deference = Ratio::percent(0));
+            scenario.unmoved = Some(Box::new(unmoved));
+        }
+        (scenario, problems)
+    }
+}
+
+impl<'e> Editor<'e> {
+    fn new(document: &'e Document<'e>, file: &ScenarioFile, changes: &'e [Declared]) -> Result<Editor<'e>, Vec<Problem>> {
+        let problems = validation::uneditable_paths(document, changes);
+        if !problems.is_empty() {
+            return Err(problems);
+        }
+        let mut bare =
+            ScenarioFile { changes: Default::default(), adversary: None, under: None, without: Vec::new(), ..file.clone() };
+        bare.people.0.iter_mut().for_each(|(_, group)| group.members = Vec::new());
+        resolve::unfill_stage_defaults(&mut bare);
+        Ok(Editor { document, order: ChangeOrder::of(document, changes)?, text: write::write(bare) })
+    }
+
+    /// Returns the filled file with the edits of these changes.
+    fn file_under(&self, set: ChangeSet) -> Result<ScenarioFile, Vec<Problem>> {
+        let sorted = self.order.sorted(set);
+        let edits: Vec<(String, String)> =
+            sorted.iter().flat_map(|change| self.order.changes[change.idx()].file.set.pairs()).collect();
+        let read = load::edited("", &self.text, &edits).and_then(|edited| read::read(&edited));
+        match read.and_then(|(file, problems)| if problems.is_empty() { Ok(file) } else { Err(Problems(problems)) }) {
+            Ok(mut file) => {
+                resolve::fill(&mut file);
+                Ok(file)
+            }
+            Err(Problems(problems)) => Err(problems.into_iter().map(|problem| self.at_edit(&sorted, set, problem)).collect()),
+        }
+    }
+
+    /// Moves a problem in the text of an edit to where the author wrote that edit.
+    fn at_edit(&self, sorted: &[ChangeId], set: ChangeSet, problem: Problem) -> Problem {
+        let place = sorted.iter().rev().map(|change| &self.order.changes[change.idx()]).find_map(|change| {
+            let (path, _) =
+                change.file.set.pairs().into_iter().find(|(path, value)| problem.text.ends_with(&format!(" {path}={value}")))?;
+            Some(format!("{}.set.\"{path}\"", change.path))
+        });
+        let problem = at_change(self.document, self.order.changes, set, problem);
+        match place {
+            Some(place) => Problem { hint: problem.hint, ..self.document.at(&place, problem.message) },
+            None => problem,
+        }
+    }
+}
+
+/// Moves a problem of a version to the edits of its last change, and says which changes are in force.
+fn at_change(document: &Document, changes: &[Declared], set: ChangeSet, problem: Problem) -> Problem {
+    let names: Vec<String> = set.iter().map(|change| format!("`{}`", changes[change.idx()].name)).collect();
+    let path = set.iter().last().map_or_else(String::new, |change| format!("{}.set", changes[change.idx()].path));
+    let Problem { severity, flaw, hint, message, .. } = problem;
+    Problem { severity, flaw, hint, ..document.at(&path, format!("with {} in force, {message}", names.join(" and "))) }
+}
+
+/// Returns a whole file with the editable parts of another.
+fn with_rules_of(mut whole: ScenarioFile, edited: &ScenarioFile) -> ScenarioFile {
+    for ((_, group), (_, edited)) in whole.people.0.iter_mut().zip(&edited.people.0) {
+        group.seats.clone_from(&edited.seats);
+    }
+    let ScenarioFile { bodies, cells, proposals, decisions, exit, sanctions, audit, treasury, .. } = edited.clone();
+    ScenarioFile { bodies, cells, proposals, decisions, exit, sanctions, audit, treasury, ..whole }
+}

@@ -1,0 +1,156 @@
+//! How changes depend on each other: which sets of them can be in force together, and in which order their edits apply.
+
+use crate::attack::Move;
+use crate::scenario::ChangeSet;
+use crate::scenario::document::{Document, split_path};
+use crate::scenario::file::{AmendmentFile, ChangeFile, Number, ScenarioFile};
+use crate::scenario::problem::Problem;
+use folkmoot_base::units::ChangeId;
+
+/// Changes that a scenario may have, the adversary's included: one bit each.
+pub const MAX_CHANGES: usize = 64;
+/// Versions that a scenario may have.
+const MAX_VERSIONS: usize = 256;
+
+/// A change as it is written: under `[changes]`, or as an `amend` move.
+pub struct Declared {
+    pub name: String,
+    /// Where it is written.
+    pub path: String,
+    pub file: ChangeFile,
+    pub is_attack: bool,
+}
+
+/// Lists the changes of a file, then the adversary's, up to [`MAX_CHANGES`] and one more.
+pub fn declared_changes(file: &ScenarioFile) -> Vec<Declared> {
+    let own = file.changes.0.iter().map(|(name, change)| Declared {
+        name: name.clone(),
+        path: format!("changes.{name}"),
+        file: change.clone(),
+        is_attack: false,
+    });
+    let plan = file.adversary.iter().flat_map(|adversary| adversary.plan.iter().enumerate());
+    let amendments = plan.filter_map(|(at, step)| if let Move::Amend(amend) = step { Some((at, amend)) } else { None });
+    let attacks = amendments.enumerate().map(|(number, (at, amend))| {
+        let proposed = Some(AmendmentFile { body: String::new(), kind: amend.kind.clone(), merit: Number(0.0) });
+        Declared {
+            name: if number == 0 { "amend".to_owned() } else { format!("amend_{}", number + 1) },
+            path: format!("adversary.plan.{at}.amend"),
+            file: ChangeFile { at: Some(amend.at), proposed, set: amend.set.clone(), ..ChangeFile::default() },
+            is_attack: true,
+        }
+    });
+    own.chain(attacks).take(MAX_CHANGES + 1).collect()
+}
+
+/// The dependencies among changes. Names that lead nowhere are left to the resolver.
+pub struct ChangeOrder<'d> {
+    pub changes: &'d [Declared],
+    /// By change: all that must have begun before it.
+    pub prerequisites: Vec<ChangeSet>,
+    /// By change: all whose edits are applied before its own.
+    earlier: Vec<ChangeSet>,
+}
+
+impl<'d> ChangeOrder<'d> {
+    /// # Errors
+    /// Too many changes, a cycle, or two changes that edit the same key in no defined order.
+    pub fn of(document: &Document, changes: &'d [Declared]) -> Result<ChangeOrder<'d>, Vec<Problem>> {
+        if let Some(extra) = changes.get(MAX_CHANGES) {
+            let problem = document.at(&extra.path, format!("expected at most {MAX_CHANGES} changes, found more"));
+            return Err(vec![problem.hint("merge changes that begin together; `again_after` repeats one")]);
+        }
+        let prerequisites = closure(changes, |change, other| change.file.after.contains(&other.name));
+        let earlier = closure(changes, |change, other| {
+            let ChangeFile { after, overrides, .. } = &change.file;
+            after.contains(&other.name) || overrides.contains(&other.name) || change.is_attack && !other.is_attack
+        });
+        let order = ChangeOrder { changes, prerequisites, earlier };
+        let problems = order.find_cycle(document).map_or_else(|| order.find_conflicts(document), |cycle| vec![cycle]);
+        if problems.is_empty() { Ok(order) } else { Err(problems) }
+    }
+
+    /// Returns the changes of a set in the order in which their edits apply.
+    pub fn sorted(&self, set: ChangeSet) -> Vec<ChangeId> {
+        let mut sorted: Vec<ChangeId> = set.iter().collect();
+        sorted.sort_by_key(|change| self.earlier[change.idx()].iter().count());
+        sorted
+    }
+
+    /// Returns every set of changes with edits that can be in force, but for the empty one; the smallest first.
+    ///
+    /// # Errors
+    /// There are too many.
+    pub fn versions(&self, document: &Document) -> Result<Vec<ChangeSet>, Problem> {
+        let file = |change: ChangeId| &self.changes[change.idx()].file;
+        let mut sets = vec![ChangeSet::default()];
+        for change in self.sorted(self.all()) {
+            let before = self.prerequisites[change.idx()];
+            if file(change).set.is_empty() || before.with(change, true).iter().any(|other| file(other).never) {
+                continue;
+            }
+            let lasting = || before.iter().filter(|other| !file(*other).set.is_empty() && file(*other).lasts.is_none());
+            let allowing: Vec<ChangeSet> =
+                sets.iter().copied().filter(|set| lasting().all(|other| set.contains(other))).collect();
+            sets.extend(allowing.iter().map(|set| set.with(change, true)));
+            if sets.len() > MAX_VERSIONS {
+                let message =
+                    format!("expected at most {MAX_VERSIONS} versions of the rules, found {} with this change", sets.len());
+                let hint = "each set of changes that can be in force together is a version: put changes in order with `after`";
+                return Err(document.at(&self.changes[change.idx()].path, message).hint(hint));
+            }
+        }
+        sets.sort_by_key(|set| set.iter().count());
+        Ok(sets.split_off(1))
+    }
+
+    fn all(&self) -> ChangeSet {
+        (0..self.changes.len()).fold(ChangeSet::default(), |set, at| set.with(ChangeId::at(at), true))
+    }
+
+    fn find_cycle(&self, document: &Document) -> Option<Problem> {
+        let change = self.all().iter().find(|change| self.earlier[change.idx()].contains(*change))?;
+        let Declared { name, path, .. } = &self.changes[change.idx()];
+        let (key, message) = match self.prerequisites[change.idx()].contains(change) {
+            true => ("after", format!("`{name}` can never begin: it comes `after` itself, directly or through other changes")),
+            false => ("overrides", format!("`{name}` is applied both before and after another change")),
+        };
+        Some(
+            document
+                .at(&format!("{path}.{key}"), message)
+                .hint("remove one name from an `after` or an `overrides` in this cycle"),
+        )
+    }
+
+    fn find_conflicts(&self, document: &Document) -> Vec<Problem> {
+        let edits: Vec<Vec<(String, String)>> = self.changes.iter().map(|change| change.file.set.pairs()).collect();
+        let overlap = |one: &str, other: &str| split_path(one).zip(split_path(other)).all(|(one, other)| one.1 == other.1);
+        let conflict = |(later, first): (ChangeId, ChangeId)| {
+            let is_ordered = self.earlier[later.idx()].contains(first) || self.earlier[first.idx()].contains(later);
+            let (change, other) = (&self.changes[later.idx()], &self.changes[first.idx()]);
+            let clashes = |(path, _): &&(String, String)| edits[first.idx()].iter().any(|(theirs, _)| overlap(path, theirs));
+            let (path, _) = edits[later.idx()].iter().find(clashes).filter(|_| !is_ordered && !change.is_attack)?;
+            let message = format!("`{}` and `{}` can be in force together, and both edit `{path}`", other.name, change.name);
+            let hint = format!(
+                "say which one wins: add `overrides = [\"{0}\"]` or `after = [\"{0}\"]` to `{1}`",
+                other.name, change.name
+            );
+            Some(document.at(&format!("{}.set.\"{path}\"", change.path), message).hint(hint))
+        };
+        let pairs = self.all().iter().flat_map(|later| (0..later.0).map(move |first| (later, ChangeId(first))));
+        pairs.filter_map(conflict).collect()
+    }
+}
+
+/// Returns, by change, all that it reaches through a relation in any number of steps.
+fn closure(changes: &[Declared], leads_to: impl Fn(&Declared, &Declared) -> bool) -> Vec<ChangeSet> {
+    let direct = |change| {
+        (0..).zip(changes).fold(ChangeSet::default(), |set, (at, other)| set.with(ChangeId(at), leads_to(change, other)))
+    };
+    let mut reached: Vec<ChangeSet> = changes.iter().map(direct).collect();
+    for via in (0..changes.len()).map(ChangeId::at) {
+        let beyond = reached[via.idx()];
+        reached.iter_mut().filter(|set| set.contains(via)).for_each(|set| set.0 |= beyond.0);
+    }
+    reached
+}
