@@ -52,9 +52,8 @@ pub struct Args {
     /// The scenario file
     #[arg(required_unless_present = "schema")]
     scenario: Option<PathBuf>,
-    /// Override the scenario key at a dotted path before checking; may be repeated
-    #[arg(long = "set", value_name = "PATH=VALUE", value_parser = scenario::edit)]
-    sets: Vec<scenario::Edit>,
+    #[command(flatten)]
+    sets: scenario::EditOptions,
     /// Print the whole scenario with every default filled in
     #[arg(long)]
     resolved: bool,

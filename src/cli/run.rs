@@ -3,7 +3,7 @@
 use super::command_line::{Line, file_name};
 use super::progress::Bar;
 use super::run_options::{self, STOP, WorkArgs};
-use super::scenario::{self, Edit};
+use super::scenario::{self, EditOptions};
 use super::{EXIT_CODES, Failure, Output, run_text};
 use crate::experiment::{BESIDE, Conclusion, RunRequest, conduct};
 use crate::report::RunReport;
@@ -55,9 +55,8 @@ pub struct Args {
     /// Result folder [default: output/NAME, where NAME is the scenario's name]
     #[arg(long, value_name = "DIR")]
     out: Option<PathBuf>,
-    /// Override the scenario value at a dotted path; may be repeated
-    #[arg(long = "set", value_name = "PATH=VALUE", value_parser = scenario::edit)]
-    sets: Vec<Edit>,
+    #[command(flatten)]
+    sets: EditOptions,
     #[command(flatten)]
     running: WorkArgs,
     /// Print all organisation-wide metrics, not only the headline ones

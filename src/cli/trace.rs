@@ -1,6 +1,6 @@
 //! `folkmoot trace`: narrates one run, one proposal or one member.
 
-use super::scenario::{self, Edit};
+use super::scenario::{self, EditOptions};
 use super::trace_text::{self, TraceFilter};
 use super::{Failure, messages};
 use std::path::PathBuf;
@@ -32,6 +32,9 @@ With --json: one object per event and line, in order: {tick, day, event}, and wh
   ground, upheld, judges      of objections
   present, quorate, with_a_say                                           (met, tabled)
   outcome                     executed, unfunded, rejected, lapsed or withdrawn
+  change, indicator, value    a change, and what one of its conditions read (observed)
+  unhappy, answered           of a survey (surveyed)
+  becomes                     a member's name in its new cell (transferred)
   cell, money, group, reason, means, because, seats, entitled
 or {error: {place, found, expected, hint}}. Keys and events are only ever added.";
 
@@ -46,9 +49,8 @@ pub struct Args {
     replicate: u64,
     #[command(flatten)]
     narrow: TraceFilter,
-    /// Override the scenario value at a dotted path; may be repeated
-    #[arg(long = "set", value_name = "PATH=VALUE", value_parser = scenario::edit)]
-    sets: Vec<Edit>,
+    #[command(flatten)]
+    sets: EditOptions,
     /// Random seed, a whole number up to 2^64 - 1 [default: from the scenario]
     #[arg(long, value_name = "S")]
     seed: Option<u64>,

@@ -34,6 +34,16 @@ pub enum Flaw {
     TightControl,
     /// A sanction can be outlasted, is judged by the accused's own group, or can be turned against honest members.
     UnsafeSanction,
+    /// A change can never begin, or does nothing.
+    IdleChange,
+    /// Fewer people can amend a rule than the rule itself asks for.
+    WeakAmendment,
+    /// Power that is given for a crisis has no end, or outlives it.
+    LastingPower,
+    /// A change expires before the motion to confirm it can pass.
+    LateConfirmation,
+    /// Members vote on a change whose effect they cannot judge.
+    BlindVote,
 }
 
 /// One drafting error.

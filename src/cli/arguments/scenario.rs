@@ -2,9 +2,73 @@
 
 use crate::cli::{Failure, messages};
 use crate::scenario::{Problem, Scenario};
+use clap::{Arg, ArgAction, ArgMatches, Command};
 use std::path::Path;
 
 pub use crate::report::command_line::{Edit, with_seed};
+
+/// The edits of `--set`, followed by that of `--under`, which sets the scenario key `under`.
+pub struct EditOptions(Vec<Edit>);
+
+impl EditOptions {
+    /// Returns the option that gave the first edit.
+    pub fn first_flag(&self) -> &'static str {
+        if self.first().is_some_and(|(path, _)| path == "under") { "--under" } else { "--set" }
+    }
+}
+
+impl std::ops::Deref for EditOptions {
+    type Target = [Edit];
+
+    fn deref(&self) -> &[Edit] {
+        &self.0
+    }
+}
+
+impl<'e> IntoIterator for &'e EditOptions {
+    type Item = &'e Edit;
+    type IntoIter = std::slice::Iter<'e, Edit>;
+
+    fn into_iter(self) -> Self::IntoIter {
+        self.0.iter()
+    }
+}
+
+impl clap::Args for EditOptions {
+    fn augment_args(command: Command) -> Command {
+        let option = |name, value| Arg::new(name).long(name).value_name(value).action(ArgAction::Append);
+        let set = "Override the scenario value at a dotted path; may be repeated";
+        let under = "Freeze the rules and members as they are under these changes and their prerequisites; `none` for day 0";
+        command
+            .arg(option("set", "PATH=VALUE").value_parser(edit).help(set))
+            .arg(option("under", "CHANGE,...").value_parser(change_names).help(under))
+    }
+
+    fn augment_args_for_update(command: Command) -> Command {
+        Self::augment_args(command)
+    }
+}
+
+impl clap::FromArgMatches for EditOptions {
+    fn from_arg_matches(matches: &ArgMatches) -> Result<Self, clap::Error> {
+        let under = matches.get_many::<String>("under").map(|names| {
+            let names = names.cloned().collect::<Vec<_>>().join(",");
+            // A name such as `2027` must not be read as a number.
+            let is_toml = toml::de::DeValue::parse(&names).is_ok();
+            ("under".to_owned(), if is_toml { toml::Value::String(names).to_string() } else { names })
+        });
+        Ok(EditOptions(matches.get_many::<Edit>("set").into_iter().flatten().cloned().chain(under).collect()))
+    }
+
+    fn update_from_arg_matches(&mut self, matches: &ArgMatches) -> Result<(), clap::Error> {
+        Self::from_arg_matches(matches).map(|edits| *self = edits)
+    }
+}
+
+fn change_names(text: &str) -> Result<String, &'static str> {
+    let is_blank = text.split(',').all(|name| name.trim().is_empty());
+    if is_blank { Err("expected the names of changes, or `none` for day 0") } else { Ok(text.trim().to_owned()) }
+}
 
 /// Reads the `PATH=VALUE` of `--set`.
 ///

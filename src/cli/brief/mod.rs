@@ -7,7 +7,7 @@ use super::command_line::Line;
 use super::number_format::aligned_table;
 use super::progress::with_variant_bar;
 use super::run_options::{self, STOP};
-use super::scenario::{self, Edit};
+use super::scenario::EditOptions;
 use super::variant::{self, Alternative, Files};
 use super::{Failure, Output, messages, result_folders};
 use crate::error::Error;
@@ -46,12 +46,12 @@ FOLKMOOT_BROWSER_TIMEOUT is the time limit for each browser call, in seconds [de
 /// Write a one-page summary that helps funders choose between rule sets
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
+#[command(mut_arg("set", |set| set.help("Override a value in every scenario by its dotted path; may be repeated")))]
 pub struct Args {
     #[command(flatten)]
     files: Files,
-    /// Override a value in every scenario by its dotted path; may be repeated
-    #[arg(long = "set", value_name = "PATH=VALUE", value_parser = scenario::edit)]
-    sets: Vec<Edit>,
+    #[command(flatten)]
+    sets: EditOptions,
     /// Number of runs for each rule set [default: 1000; with --quick 200]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(2..=100_000))]
     trials: Option<u64>,

@@ -6,7 +6,7 @@ mod verdict;
 
 use super::command_line::{Line, file_name};
 use super::run_options::{self, STOP};
-use super::scenario::{self, Edit};
+use super::scenario::EditOptions;
 use super::variant::{self, Files};
 use super::{EXIT_CODES, Failure, Output, brief, progress, result_folders};
 use crate::experiment::compare::{self as experiment, Contest};
@@ -67,6 +67,7 @@ or {error: {place, found, expected, hint}}.";
 /// Compare rule sets: differences in the metrics, and proposals whose outcome changed
 #[derive(clap::Args)]
 #[command(after_help = format!("{EXAMPLES}\n\n{EXIT_CODES}"))]
+#[command(mut_arg("set", |set| set.help("Override the value at a dotted path in all scenarios; may be repeated")))]
 pub struct Args {
     #[command(flatten)]
     files: Files,
@@ -76,9 +77,8 @@ pub struct Args {
     /// Random seed [default: from the first scenario]
     #[arg(long, value_name = "S")]
     seed: Option<u64>,
-    /// Override the value at a dotted path in all scenarios; may be repeated
-    #[arg(long = "set", value_name = "PATH=VALUE", value_parser = scenario::edit)]
-    sets: Vec<Edit>,
+    #[command(flatten)]
+    sets: EditOptions,
     /// Metrics to compare [default: all organisation-wide metrics, and the wait by kind of decision]
     #[arg(long, value_name = "ID,...", value_delimiter = ',')]
     metrics: Vec<String>,

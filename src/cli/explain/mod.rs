@@ -5,7 +5,7 @@ mod defaults;
 mod text;
 
 use super::command_line::Line;
-use super::scenario::{Edit, edit, load};
+use super::scenario::{EditOptions, load};
 use super::{Failure, Output};
 use crate::export::{Chart, Picture};
 use crate::folder::MANIFEST;
@@ -28,14 +28,16 @@ Examples:
 /// Describe a rule set in plain English, or list the differences between two
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
+#[command(mut_arg("set", |set| set.help(
+    "Override the scenario key at a dotted path (in the second scenario, if there are two); may be repeated"
+)))]
 pub struct Args {
     /// The scenario file
     scenario: PathBuf,
     /// A second scenario file: list what changes from the first to the second
     other: Option<PathBuf>,
-    /// Override the scenario key at a dotted path (in the second scenario, if there are two); may be repeated
-    #[arg(long = "set", value_name = "PATH=VALUE", value_parser = edit)]
-    sets: Vec<Edit>,
+    #[command(flatten)]
+    sets: EditOptions,
     /// Print numbered articles that an organisation can adopt
     #[arg(long, conflicts_with = "json")]
     markdown: bool,
@@ -44,8 +46,8 @@ pub struct Args {
     /// Also write the texts and the diagram into this folder
     #[arg(long, value_name = "DIR")]
     out: Option<PathBuf>,
-    /// Print one JSON object: {name, chapters, prospects, annex}, or for two scenarios {before, after, changes, shifts},
-    /// or {error: {place, found, expected, hint}}
+    /// Print one JSON object: {name, chapters, prospects, annex}, with {consequences} if the rules change, or for two
+    /// scenarios {before, after, changes, shifts}, or {error: {place, found, expected, hint}}
     #[arg(long)]
     pub json: bool,
 }

@@ -9,7 +9,7 @@ mod text;
 pub use crate::report::power::{sheet, stages};
 
 use super::command_line::{Line, file_name};
-use super::scenario::{self, Edit};
+use super::scenario::{self, EditOptions};
 use super::{Failure, Output, messages};
 use crate::report::power::PowerReport;
 use std::path::PathBuf;
@@ -61,12 +61,12 @@ single body it also has `exact`: a fraction, or null if it was sampled or a pane
 /// Compute a priori voting power: Banzhaf, Shapley-Shubik and other indices
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
+#[command(mut_arg("set", |set| set.requires("scenario")), mut_arg("under", |under| under.requires("scenario")))]
 pub struct Args {
     /// Scenario file; reports voting power for every kind of decision and every stage
     scenario: Option<PathBuf>,
-    /// Override a scenario value by its dotted path; may be repeated
-    #[arg(long = "set", value_name = "PATH=VALUE", value_parser = scenario::edit, requires = "scenario")]
-    sets: Vec<Edit>,
+    #[command(flatten)]
+    sets: EditOptions,
     /// Votes of each seat, as whole numbers with optional names
     #[arg(long, value_name = "[NAME=]N,...", allow_hyphen_values = true, conflicts_with_all = ["scenario", "file"])]
     weights: Option<String>,

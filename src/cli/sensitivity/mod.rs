@@ -11,7 +11,7 @@ mod tornado_text;
 pub use folder::analyse_sweep;
 
 use super::Failure;
-use super::scenario::{self, Edit};
+use super::scenario::EditOptions;
 use crate::plan::is_experiment;
 use crate::scenario::MOST_RUNS;
 use std::path::PathBuf;
@@ -115,9 +115,8 @@ pub struct Args {
     /// Change only the rules of a scenario, and report which to change first
     #[arg(long, conflicts_with = "all")]
     rules: bool,
-    /// Change the scenario at a dotted path first; may be given more than once
-    #[arg(long = "set", value_name = "PATH=VALUE", value_parser = scenario::edit)]
-    sets: Vec<Edit>,
+    #[command(flatten)]
+    sets: EditOptions,
     #[command(flatten)]
     plots: super::plot_option::PlotsArgs,
     /// Print one JSON object instead of text
@@ -135,7 +134,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         let Some((option, _)) = given.iter().find(|(_, given)| *given) else { return Ok(()) };
         Err(Failure::wrong("the command line", &format!("`{option}` and {what}"), &format!("{what} without this option"), hint))
     };
-    let of_scenario = [("--all", args.all), ("--rules", args.rules), ("--set", !args.sets.is_empty())];
+    let of_scenario = [("--all", args.all), ("--rules", args.rules), (args.sets.first_flag(), !args.sets.is_empty())];
     if args.target.is_dir() {
         let hint = "omit the option: it does not apply to results that already exist";
         reject("a folder", &of_scenario, hint)?;

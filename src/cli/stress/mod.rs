@@ -8,7 +8,7 @@ mod text;
 
 use super::command_line::Line;
 use super::run_options::{self, STOP};
-use super::scenario::{self, Edit};
+use super::scenario::{self, EditOptions};
 use super::{Failure, Output, messages, progress, result_folders};
 use crate::attack::MOVES;
 use crate::folder::{Checkpoint, Subject};
@@ -86,9 +86,8 @@ pub struct Args {
     /// Check the limits in this file instead of reporting attacks and rule changes
     #[arg(long, value_name = "FILE", conflicts_with_all = ["goal", "budget", "no_changes"])]
     gate: Option<PathBuf>,
-    /// Override a scenario value by its dotted path; may be repeated
-    #[arg(long = "set", value_name = "PATH=VALUE", value_parser = scenario::edit)]
-    sets: Vec<Edit>,
+    #[command(flatten)]
+    sets: EditOptions,
     /// Random seed [default: the scenario's seed]
     #[arg(long, value_name = "S")]
     seed: Option<u64>,

@@ -66,13 +66,15 @@ const MAX_DEPTH: usize = 20;
 
 /// Writes `value` at the dotted `path`. A value that is not TOML is taken as a text.
 pub fn set<'t>(document: &mut Document<'t>, path: &'t str, value: &'t str) -> Result<(), Problems> {
-    let start = document.add_set(format!("{SET_FLAG_PREFIX}{path}={value}"));
-    let value_start = start + SET_FLAG_PREFIX.len() + path.len() + 1;
+    // This key has a flag of its own.
+    let (prefix, sign) = if path == "under" { ("--", ' ') } else { (SET_FLAG_PREFIX, '=') };
+    let start = document.add_set(format!("{prefix}{path}{sign}{value}"));
+    let value_start = start + prefix.len() + path.len() + 1;
     let value = match DeValue::parse(value) {
         Ok(parsed) => shift_spans(parsed, value_start),
         Err(_) => Spanned::new(value_start..value_start + value.len(), DeValue::String(value.into())),
     };
-    let offset = start + SET_FLAG_PREFIX.len();
+    let offset = start + prefix.len();
     let words = split_path(path).count();
     if words > MAX_DEPTH {
         let problem = document
