@@ -34,6 +34,12 @@ Drafting flaws are reported as warnings, each with a suggested fix. In JSON a wa
   idle_control        a budget, limit, wallet, audit, sanction, recusal or casting vote has no effect
   tight_control       a limit, a wallet, the reserve or instalments stop much of the honest work
   unsafe_sanction     a sanction ends too soon, is judged by the accused's team, or can be abused
+  idle_change         a change can never begin, or does nothing
+  weak_amendment      fewer members can amend a rule than the rule itself needs
+  lasting_power       power that is given for a crisis or a trial has no end, or outlives it
+  late_confirmation   a change can expire before the motion to confirm it is decided
+  blind_vote          members vote on a change that has no effect they can foresee, and no `merit`
+Where rules change, every version is checked, and each change is tried with its prerequisites.
 Participation is measured in a few pilot runs without the adversary; no files are written. A stage that these
 runs seldom reach is tested with extra proposals. If it still cannot be tested, it is listed (`untried`).
 
@@ -94,13 +100,17 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
 /// Describes the scenario's size, what one run needs, and what full approval would ask of cells and money.
 fn render_summary(scenario: &Scenario, report: &CheckReport) -> String {
     let parts = [
-        count(report.parties as usize, "member", "members"),
+        count(report.parties as usize, "member", "members") + if scenario.evolves() { " on day 0" } else { "" },
         count(scenario.bodies.len(), "body", "bodies"),
         count(scenario.cells.len(), "cell", "cells"),
         count(scenario.sources.iter().filter(|source| !source.is_motion).count(), "proposal stream", "proposal streams"),
         count(scenario.kinds.len(), "kind of decision", "kinds of decision"),
     ];
     let mut text = format!("{} is valid: {}\n", report.name, parts.join(", "));
+    if let Some(versions) = report.versions {
+        let changes = count(scenario.live_changes().len(), "change is", "changes are");
+        text += &format!("{changes} switched on, and the rules have {}\n", count(versions, "version", "versions"));
+    }
     let dates = count(report.dates as usize, "reporting date", "reporting dates");
     let (ticks, proposals) = (count(report.ticks as usize, "tick", "ticks"), format::fixed(scenario.demand.proposals(), 0));
     let memory = in_bytes(scenario.demand.bytes());
@@ -112,7 +122,8 @@ fn render_summary(scenario: &Scenario, report: &CheckReport) -> String {
     if let Some(months) = report.runway_months {
         let horizon = scenario.outlook().horizon_months;
         text += if loads.is_empty() { "if every proposal were approved," } else { "and" };
-        text += &format!(" the money would last {months:.1} months (a run lasts {horizon:.1} months)\n");
+        let changes = if scenario.live_changes().is_empty() { "" } else { ", if each change came at its earliest" };
+        text += &format!(" the money would last {months:.1} months (a run lasts {horizon:.1} months){changes}\n");
         if months >= horizon && report.warnings.iter().any(|warning| warning.flaw == Some(Flaw::ShortRunway)) {
             text += "but not all of that money is available when work needs it: see the warning\n";
         }

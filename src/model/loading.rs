@@ -3,7 +3,7 @@
 use crate::metrics::{Columns, Over, clash};
 use crate::scenario::load::{self, Template};
 use crate::scenario::result_tables::Tables;
-use crate::scenario::{Parameter, Problem, Problems, Scenario};
+use crate::scenario::{ChangeSet, Parameter, Problem, Problems, Scenario, snapshot_text};
 use std::path::Path;
 
 const TABLES: Tables = Tables {
@@ -82,6 +82,17 @@ impl Scenario {
     /// Everything that is wrong with the text or an edit, each with its place.
     pub fn parse_with(name: &str, text: &str, sets: &[(String, String)]) -> Result<(Scenario, Vec<Problem>), Problems> {
         load::parse(name, text, None, sets, &TABLES).and_then(reject_if_too_large)
+    }
+
+    /// Returns the organisation as some changes leave it, as a scenario in which no change begins: `begun` have brought their members
+    /// and sent others away, and `in_force` have made their edits. Where the rules need more members than remain, nobody has left.
+    /// `None` if the rules are not valid for the members who have come.
+    pub fn snapshot(&self, begun: ChangeSet, in_force: ChangeSet) -> Option<Scenario> {
+        let load = |has_departures| {
+            let text = snapshot_text(self, begun, in_force, has_departures)?;
+            load::parse(&self.name, &text, None, &[], &TABLES).ok()
+        };
+        load(true).or_else(|| load(false)).map(|(scenario, _)| Scenario { name: self.name.clone(), ..scenario })
     }
 
     /// The scenario for a search among adversaries; `None` of one that has let go of its text.

@@ -4,6 +4,7 @@ use crate::error::Error;
 use crate::experiment::counterfactual;
 use crate::experiment::dead::{Baseline, Liveness, Variation, vary_all};
 use crate::scenario::{Problem, Scenario, Severity};
+use crate::units::GroupId;
 use serde::{Serialize, Serializer};
 use std::sync::atomic::{AtomicBool, Ordering};
 
@@ -20,7 +21,7 @@ pub struct CheckReport {
     pub notes: Vec<Problem>,
     /// Paths of the stages whose participation the pilot runs could not measure.
     pub untried: Vec<String>,
-    /// Number of members.
+    /// Number of members on day 0.
     pub parties: u64,
     /// Expected number of proposals in a run, rounded.
     pub proposals: f64,
@@ -37,6 +38,9 @@ pub struct CheckReport {
     pub runway_months: Option<f64>,
     /// The scenario with every default filled in, if requested.
     pub resolved: Option<String>,
+    /// Number of versions of the rules, that of day 0 included; `None` if the scenario has no changes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub versions: Option<usize>,
 }
 
 impl CheckReport {
@@ -53,7 +57,7 @@ impl CheckReport {
             warnings,
             notes,
             untried,
-            parties: scenario.demand.parties,
+            parties: (0..scenario.groups.len()).map(|at| u64::from(scenario.n_founders(GroupId::at(at)))).sum(),
             proposals: scenario.demand.proposals().round(),
             ticks: scenario.horizon.0,
             dates: scenario.demand.dates,
@@ -61,6 +65,7 @@ impl CheckReport {
             loads: scenario.cells.iter().map(|cell| cell.name.clone()).zip(outlook.loads).collect(),
             runway_months: outlook.runway_months,
             resolved: with_resolved.then(|| scenario.resolved.clone()),
+            versions: (!scenario.changes.is_empty()).then(|| scenario.all_versions().count()),
         })
     }
 }

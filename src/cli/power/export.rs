@@ -8,10 +8,14 @@ use crate::cli::{Failure, Output, messages};
 use crate::export::{Chart, Dot, Picture};
 use crate::folder::{csv_table, refuse_old, refuse_results, stems, write_new};
 use crate::power::{Estimate, Method};
-use crate::report::power::{PowerReport, routes::RoutePower};
+use crate::report::power::{PowerReport, PowerUnderChange, routes::RoutePower};
+use crate::scenario::NONE;
 use crate::units::Money;
 use folkmoot_base::format::whole_percent;
 use std::path::Path;
+
+/// The cells of a table, the header first.
+type Rows = Vec<Vec<String>>;
 
 /// Checks the path for the plot of one body before anything is printed.
 ///
@@ -41,23 +45,30 @@ pub fn write_plot(sheet: &Sheet, path: &Path, command: &str) -> Result<(), Failu
 /// When a run or a sweep has its results there, and when one of the files is there already, without `force`.
 pub fn attach_files<'r>(
     output: Output<'r>,
-    PowerReport { whole_way, stages, .. }: &'r PowerReport,
+    PowerReport { whole_way, stages, changes, .. }: &'r PowerReport,
     folder: &Path,
     force: bool,
     command: &'r str,
 ) -> Result<Output<'r>, Failure> {
     refuse_results(folder)?;
-    let mut output = output.file("power.csv", stage_table(stages)).file("whole_way.csv", route_table(whole_way));
+    let by_stage = joined_table(stage_table(stages), changes, |change| stage_table(&change.stages));
+    let by_route = joined_table(route_table(whole_way), changes, |change| route_table(&change.whole_way));
+    let mut output = output.file("power.csv", by_stage).file("whole_way.csv", by_route);
+    let altered =
+        changes.iter().flat_map(|change| change.altered[1].iter().map(|at| (&change.stages[*at], Some(&*change.under))));
+    let stages = Vec::from_iter(stages.iter().map(|stage| (stage, None)).chain(altered));
     let mut unplotted = Vec::new();
     if cfg!(feature = "plots") {
-        for (stage, stem) in stages.iter().zip(stems("weight_and_power", stages.iter().map(AtRest::names))) {
+        let names = stages.iter().map(|(stage, under)| stage.names().into_iter().chain(*under).collect());
+        for ((stage, under), stem) in stages.iter().zip(stems("weight_and_power", names)) {
+            let under = under.map_or_else(String::new, |change| format!(" under {change}"));
             let Ok(sheet) = &stage.found else { continue };
             if all_dots_coincide(&seat_dots(sheet)) {
-                unplotted.push(format!("{} / {}", stage.kind, stage.stage));
+                unplotted.push(format!("{} / {}{under}", stage.kind, stage.stage));
                 continue;
             }
             let body = stage.body.as_deref().unwrap_or_default();
-            let title = format!("Weight and power: {} / {}, {} by {body}", stage.kind, stage.stage, stage.mechanism);
+            let title = format!("Weight and power: {} / {}, {} by {body}{under}", stage.kind, stage.stage, stage.mechanism);
             output = output.picture(&stem, seat_plot(sheet, &title, command));
         }
     }
@@ -69,6 +80,17 @@ pub fn attach_files<'r>(
     let hint = "use `--force` to overwrite it, or `--out DIR` to write elsewhere";
     files.iter().try_for_each(|(name, _)| refuse_old(&folder.join(name), force, hint))?;
     Ok(output)
+}
+
+/// Writes the rows of day 0 and, if changes alter them, those under each change, with a last column `under` that tells them apart.
+fn joined_table(mut rows: Rows, changes: &[PowerUnderChange], table: impl Fn(&PowerUnderChange) -> Rows) -> Vec<u8> {
+    if !changes.is_empty() {
+        rows.iter_mut().enumerate().for_each(|(at, row)| row.push(if at == 0 { "under" } else { NONE }.to_owned()));
+    }
+    for change in changes {
+        rows.extend(table(change).into_iter().skip(1).map(|row| [row, vec![change.under.clone()]].concat()));
+    }
+    csv_table(rows)
 }
 
 /// Whether a picture would have a single dot.
@@ -115,7 +137,7 @@ const ROUTE_COLUMNS: &str = "kind,cost_above,cost_at_most,team,proposer,players,
 const LATER_ROUTE_COLUMNS: &str = "motion,accused,largest_payment";
 
 /// Builds `power.csv`, with one row per stage, body and seat. An empty cell is an unknown value.
-fn stage_table(stages: &[AtRest]) -> Vec<u8> {
+fn stage_table(stages: &[AtRest]) -> Rows {
     let mut rows = vec![header_row(STAGE_COLUMNS)];
     for stage in stages {
         let Ok(sheet) = &stage.found else { continue };
@@ -130,11 +152,11 @@ fn stage_table(stages: &[AtRest]) -> Vec<u8> {
             rows.push(names.map(str::to_owned).into_iter().chain(weight).chain(indices).chain(methods).collect());
         }
     }
-    csv_table(rows)
+    rows
 }
 
 /// Builds `whole_way.csv`, with one row per group and member of each game. An empty cell does not apply or is unknown.
-fn route_table(routes: &[RoutePower]) -> Vec<u8> {
+fn route_table(routes: &[RoutePower]) -> Rows {
     let indices = INDICES[..5].iter().flat_map(|name| ["", "_low", "_high"].map(|end| format!("{name}{end}")));
     let mut rows = vec![
         header_row(ROUTE_COLUMNS).into_iter().chain(indices).chain(header_row(LATER_ROUTE_COLUMNS)).collect::<Vec<String>>(),
@@ -160,7 +182,7 @@ fn route_table(routes: &[RoutePower]) -> Vec<u8> {
             }
         }
     }
-    csv_table(rows)
+    rows
 }
 
 fn optional_cell(value: Option<impl ToString>) -> String {

@@ -54,6 +54,10 @@ object, the coalitions are sets of objectors. Banzhaf and Shapley are then the s
 stopping; prevent and initiate refer to carrying; Deegan-Packel, Holler and Johnston refer to
 stopping.
 
+Where rules or members change, both parts are for day 0, with those who are there, and include who
+can amend the rules. Then follows what each change alters. JSON has these tables under `changes`, and
+CSV files gain the column `under`.
+
 With --json: {quota, total, ..., seats: [{name, weight, banzhaf, ...}]}, or for a scenario
 {scenario, seed, replicate, whole_way: [...], stages: [...]}. An index is {value, low, high}. For a
 single body it also has `exact`: a fraction, or null if it was sampled or a panel is drawn.";

@@ -5,8 +5,8 @@ use crate::cli::number_format::{aligned_table, header_row};
 use crate::cli::trace_text::{wrapped, wrapped_after};
 use crate::control::ABOVE_LIMIT;
 use crate::power::{Estimate, Method};
-use crate::report::power::PowerReport;
 use crate::report::power::routes::{ElectionPower, GamePower, Player, RoutePower};
+use crate::report::power::{PowerReport, PowerUnderChange, stages::AtRest};
 use crate::scenario::Scenario;
 use crate::story::words::{decisions, list};
 use crate::text::message_line;
@@ -39,36 +39,84 @@ fn describe_finding(scenario: &Scenario, routes: &[RoutePower]) -> Option<String
     });
     let (what, n) = (decisions(&scenario.called(kind)) + &route_qualifiers(scenario, route), parties.len());
     let [carry, stop] = [carry, stop].map(|can| can.smallest.len());
+    let when = if scenario.live_changes().is_empty() { "" } else { " on day 0" };
     let sentence = format!(
-        "In {what}, {carry} of the {n} members with a say can carry a proposal against all others and {stop} can stop it{major}."
+        "In {what}{when}, {carry} of the {n} members with a say can carry a proposal against all others and {stop} can stop it{major}."
     );
     Some(wrapped(&message_line(&sentence), "") + "\n")
 }
 
-/// Renders a scenario's report: the main finding, each route, and then each stage.
+/// Renders a scenario's report: the main finding, each route, each stage, and what each change alters.
 pub fn render_report(scenario: &Scenario, report: &PowerReport) -> String {
     let mut text = describe_finding(scenario, &report.whole_way).unwrap_or_default();
+    text.extend(report.whole_way.iter().filter_map(|route| describe_amendment(scenario, route)));
     text += &format!("{}\n{}\n", scenario.name, scenario.question);
     text += &format!("Members and weights are taken from the start of replicate 0, seed {}.\n", scenario.seed);
-    text += &format!("\nPOWER ACROSS ALL STAGES\n{}", wrapped(COALITION_NOTE, ""));
-    for route in &report.whole_way {
-        let heading = wrapped_after("", &message_line(&route_heading(scenario, route)), "  ");
-        text += &format!("\n{heading}{}", wrapped(&route.in_words, ""));
-        text.extend((!route.bounds.is_empty()).then(|| wrapped(&message_line(&route.bounds.join(" ")), "")));
-        text.extend(route.power.iter().map(|power| power_table(scenario, power, &route.notes)));
-        text.extend(route.election.iter().map(|election| election_text(scenario, election)));
-    }
-    text.extend(report.dismissal.iter().map(|words| format!("\ndismissal: no stage\n{}", wrapped(words, ""))));
-    text += "\nSTAGE BY STAGE\nEach stage on its own, assuming that every member votes for or against.\n";
-    for stage in &report.stages {
-        let body = stage.body.as_ref().map_or_else(String::new, |body| format!(" by {}", scenario.called(body)));
-        text += &format!("\n{} / {}: {}{body}\n", scenario.called(&stage.kind), scenario.called(&stage.stage), stage.mechanism);
-        text += &match &stage.found {
-            Ok(sheet) => render_sheet(sheet, &stage.notes, &|name| label(scenario, name)),
-            Err(why) => format!("no power indices: {why}\n"),
+    if !scenario.live_changes().is_empty() {
+        let names = Vec::from_iter(report.changes.iter().map(|change| scenario.called(&change.under)));
+        let later = match names.is_empty() {
+            true => "No change alters them.".to_owned(),
+            false => format!("What changes follows at the end, for {}.", list(&names)),
         };
+        text += &wrapped(&message_line(&format!("The first tables are for day 0, and count only who is there. {later}")), "");
     }
+    text += &format!("\nPOWER ACROSS ALL STAGES\n{}", wrapped(COALITION_NOTE, ""));
+    text.extend(report.whole_way.iter().map(|route| route_text(scenario, route)));
+    text.extend(report.dismissal.iter().map(|words| dismissal_text(words)));
+    text += "\nSTAGE BY STAGE\nEach stage on its own, assuming that every member votes for or against.\n";
+    text.extend(report.stages.iter().map(|stage| stage_text(scenario, stage)));
+    text.extend(report.changes.iter().map(|change| change_text(scenario, report, change)));
     text
+}
+
+/// Returns one sentence on who can change the rules, if this is the route of such a motion and makes a game.
+fn describe_amendment(scenario: &Scenario, route: &RoutePower) -> Option<String> {
+    let GamePower { parties, carry, stop, .. } =
+        route.motion.as_ref().filter(|motion| motion.is_amendment).and(route.power.as_ref())?;
+    let ([carry, stop], n, kind) =
+        ([carry, stop].map(|can| can.smallest.len()), parties.len(), decisions(&scenario.called(&route.kind)));
+    let sentence =
+        format!("In {kind} on day 0, {carry} of the {n} members with a say can amend the rules and {stop} can prevent it.");
+    Some(wrapped(&message_line(&sentence), "") + "\n")
+}
+
+/// Renders what is different under a change.
+fn change_text(scenario: &Scenario, report: &PowerReport, change: &PowerUnderChange) -> String {
+    let after = Vec::from_iter(change.after.iter().map(|name| scenario.called(name)));
+    let before = if after.is_empty() { "day 0".to_owned() } else { format!("the rules and members under {}", list(&after)) };
+    let removed =
+        change.removed_stages.iter().map(|[kind, stage]| format!("{} / {}", scenario.called(kind), scenario.called(stage)));
+    let removed = Some(removed.collect::<Vec<_>>()).filter(|stages| !stages.is_empty());
+    let removed = removed.map_or_else(String::new, |stages| format!(" No longer a stage: {}.", list(&stages)));
+    let mut text = format!("\n{}\n", message_line(&format!("UNDER {}", scenario.called(&change.under))));
+    text += &wrapped(&message_line(&format!("Only what differs from {before} is shown.{removed}")), "");
+    let [routes, stages] = &change.altered;
+    text.extend(routes.iter().map(|at| route_text(scenario, &change.whole_way[*at])));
+    text.extend(change.dismissal.iter().filter(|_| change.dismissal != report.dismissal).map(|words| dismissal_text(words)));
+    text.extend(stages.iter().map(|at| stage_text(scenario, &change.stages[*at])));
+    text
+}
+
+fn route_text(scenario: &Scenario, route: &RoutePower) -> String {
+    let heading = wrapped_after("", &message_line(&route_heading(scenario, route)), "  ");
+    let mut text = format!("\n{heading}{}", wrapped(&route.in_words, ""));
+    text.extend((!route.bounds.is_empty()).then(|| wrapped(&message_line(&route.bounds.join(" ")), "")));
+    text.extend(route.power.iter().map(|power| power_table(scenario, power, &route.notes)));
+    text.extend(route.election.iter().map(|election| election_text(scenario, election)));
+    text
+}
+
+fn dismissal_text(words: &str) -> String {
+    format!("\ndismissal: no stage\n{}", wrapped(words, ""))
+}
+
+fn stage_text(scenario: &Scenario, stage: &AtRest) -> String {
+    let body = stage.body.as_ref().map_or_else(String::new, |body| format!(" by {}", scenario.called(body)));
+    let table = match &stage.found {
+        Ok(sheet) => render_sheet(sheet, &stage.notes, &|name| label(scenario, name)),
+        Err(why) => format!("no power indices: {why}\n"),
+    };
+    format!("\n{} / {}: {}{body}\n{table}", scenario.called(&stage.kind), scenario.called(&stage.stage), stage.mechanism)
 }
 
 /// `, above €2,000, of research`.
@@ -83,6 +131,10 @@ fn route_heading(scenario: &Scenario, route: &RoutePower) -> String {
     let kind = scenario.called(&route.kind);
     let what = match route.motion.as_ref().map(|motion| &motion.removal_from) {
         None => kind + &route_qualifiers(scenario, route),
+        Some(None) if route.motion.as_ref().is_some_and(|motion| motion.is_amendment) => {
+            let team = route.team.as_ref().map_or_else(String::new, |team| format!(", from {}", scenario.called(team)));
+            format!("{kind}, motion to change the rules{team}")
+        }
         Some(None) => format!("{kind}, motion to dismiss a member"),
         Some(Some(body)) => format!("{kind}, motion to remove a member of {}", scenario.called(body)),
     };

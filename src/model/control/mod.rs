@@ -26,6 +26,9 @@ use serde::Serialize;
 /// Why costs above the largest payment make no game.
 pub const ABOVE_LIMIT: &str = "nobody can have it paid, because it costs more than a limit or a wallet allows";
 
+/// Why a route makes no game while a body on it is empty.
+pub const NO_MEMBERS: &str = "nobody can decide it yet, because a body on its way has no members";
+
 /// How every reason begins for which a game that exists is not analysed.
 pub(crate) const NOT_COMPUTED: &str = "this is not computed";
 
@@ -81,13 +84,15 @@ pub struct Procedure {
     pub largest_payment: Option<(Money, SpendingControl)>,
 }
 
-/// A motion to dismiss a member, or to remove one from a body.
+/// A motion to dismiss a member, to remove one from a body, or to change the rules.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Motion {
-    /// The body from which the accused is removed; `None` for a dismissal.
+    /// The body from which the accused is removed; `None` for any other motion.
     pub removal_from: Option<BodyId>,
     /// The accused, as an example of all with the same seats; `None` for one who has no seat on the way.
     pub accused: Option<PartyId>,
+    /// Whether it changes the rules; nobody is accused then.
+    pub is_amendment: bool,
 }
 
 /// Who can carry a decision against all others, and who can stop it.
@@ -145,6 +150,11 @@ pub fn procedures(scenario: &Scenario) -> Vec<Procedure> {
         if sources.len() > 1 {
             sources.retain(|source| Some(*source) != hostile);
         }
+        // Streams that nobody feeds yet only stand in where there is no other.
+        let is_fed = |source: &SourceId| !scenario.is_dormant(*source);
+        if sources.iter().any(is_fed) {
+            sources.retain(is_fed);
+        }
         // Of the sources that share a procedure the first is analysed, and only one that pays shows the limits.
         sources.sort_by_key(|source| scenario.sources[source.idx()].pays == Pays::Nothing);
         let may_be_free = sources.iter().any(|source| scenario.sources[source.idx()].cost.median() <= 0.0);
@@ -154,8 +164,14 @@ pub fn procedures(scenario: &Scenario) -> Vec<Procedure> {
             cases.dedup_by_key(|case| case.key());
             all.extend(cases.iter().map(ProposalCase::analyse_procedure));
         }
+        let (amendments, motions): (Vec<SourceId>, Vec<SourceId>) =
+            motions.into_iter().partition(|source| scenario.change_moved_by(*source).is_some());
         let cases = motions.into_iter().flat_map(|source| ProposalCase::of_motion(sim.world(), source).by_accused());
         all.extend(cases.map(|case| case.analyse_procedure()));
+        let mut cases = Vec::from_iter(amendments.into_iter().map(|id| ProposalCase::of_motion(sim.world(), id).by_own_cell()));
+        cases.sort_by_key(ProposalCase::key);
+        cases.dedup_by_key(|case| case.key());
+        all.extend(cases.iter().map(ProposalCase::analyse_procedure));
     }
     all
 }

@@ -1,6 +1,6 @@
 //! Builds the game of one proposal or motion: who has a say in each stage, and who stands aside.
 
-use super::{ABOVE_LIMIT, Coalitions, Control, CostBand, Motion, Procedure, bands};
+use super::{ABOVE_LIMIT, Coalitions, Control, CostBand, Motion, NO_MEMBERS, Procedure, bands};
 use crate::scenario::{BenefitsFrom, Scenario, Source};
 use crate::world::World;
 use folkmoot_base::power::{Acts, Assembly, Compound, Seat, Seating};
@@ -42,8 +42,16 @@ impl<'w> ProposalCase<'w> {
     }
 
     /// Cases of one kind and band with the same key are the same.
-    pub fn key(&self) -> (Option<PartyId>, Option<BodyId>) {
-        (self.absent, self.own)
+    pub fn key(&self) -> (Option<PartyId>, Option<BodyId>, Option<BodyId>) {
+        (self.absent, self.own, self.own.map(|_| self.source().own_body))
+    }
+
+    /// Names the body that brings a motion, if that is also the one to decide.
+    pub fn by_own_cell(self) -> Self {
+        ProposalCase {
+            own: self.route.iter().any(|stage| stage.decider == Decider::OwnCell).then_some(self.source().own_body),
+            ..self
+        }
     }
 
     /// One case for each proposer who makes a difference.
@@ -53,7 +61,9 @@ impl<'w> ProposalCase<'w> {
         let mut recused = stages.iter().flat_map(|(stage, _)| self.recused_groups(*stage));
         let benefits = recused.any(|group| scenario.groups[group.idx()].benefits_from != BenefitsFrom::Everything);
         let has_limit = source.cell().is_some_and(|cell| scenario.cells[cell.idx()].limit.is_some());
-        let own = (decides || benefits || has_limit || scenario.wallet_of(source).is_some()).then_some(source.body);
+        let asker = (benefits || scenario.wallet_of(source).is_some()).then_some(source.body);
+        let own =
+            asker.or((decides || has_limit).then_some(source.own_body)).filter(|_| !scenario.is_dormant(self.proposal_source));
         self.proposer_set(&stages).into_iter().map(|absent| ProposalCase { own, absent, ..self }).collect()
     }
 
@@ -88,6 +98,7 @@ impl<'w> ProposalCase<'w> {
         let mut recused: Vec<GroupId> = stages.iter().flat_map(|stage| self.recused_groups(*stage)).collect();
         recused.sort_unstable();
         recused.dedup();
+        let is_amendment = self.scenario.change_moved_by(self.proposal_source).is_some();
         Procedure {
             kind: source.kind,
             band,
@@ -99,7 +110,7 @@ impl<'w> ProposalCase<'w> {
             control: if is_payable { control } else { Err(ABOVE_LIMIT) },
             by_election: is_elected.then(|| obstacle.map_or_else(|| self.find_coalitions(true).1, Err)),
             source: self.proposal_source,
-            motion: source.is_motion.then(|| Motion { removal_from: self.removal_from(), accused: self.absent }),
+            motion: source.is_motion.then(|| Motion { removal_from: self.removal_from(), accused: self.absent, is_amendment }),
             recused,
             largest_payment,
         }
@@ -142,6 +153,7 @@ impl<'w> ProposalCase<'w> {
 
     fn find_coalitions(&self, electors_play: bool) -> (Vec<StageId>, Result<Control, &'static str>) {
         let (stages, game) = self.compound_game(electors_play);
+        let game = if stages.iter().any(|(stage, _)| self.awaits_members(*stage)) { Err(NO_MEMBERS) } else { game };
         let players = |(stage, assembly): &(StageId, Assembly)| match &assembly.seating {
             Seating::Election(election, electors) => Some((election.by, electors.clone())),
             Seating::Own | Seating::Panel(_) => {
@@ -157,6 +169,14 @@ impl<'w> ProposalCase<'w> {
             game,
         });
         (stages.iter().map(|(stage, _)| *stage).collect(), control)
+    }
+
+    /// Whether every proposal needs the approval of a body that has no members yet, and ends there without it.
+    fn awaits_members(&self, id: StageId) -> bool {
+        let stage = &self.route[id.idx()];
+        let is_needed = !stage.guard.only_escalated && stage.mechanism.asks() != Asks::Objection;
+        let goes_on = matches!(stage.on_lapse, Next::Escalate(_) | Next::Continue);
+        is_needed && !goes_on && self.deciding_body(id).is_some_and(|body| self.scenario.is_unstaffed(body))
     }
 
     /// The stages that it may enter with who sits there, and their game.
@@ -221,7 +241,7 @@ impl<'w> ProposalCase<'w> {
     /// The body that is asked in a stage.
     fn deciding_body(&self, stage: StageId) -> Option<BodyId> {
         let Stage { decider, mechanism, .. } = &self.route[stage.idx()];
-        decider.body(self.scenario.sources[self.proposal_source.idx()].body).filter(|_| mechanism.asks() != Asks::Nothing)
+        decider.body(self.source().own_body).filter(|_| mechanism.asks() != Asks::Nothing)
     }
 
     fn election_rule(&self, stage: StageId) -> Option<Election> {
@@ -245,6 +265,7 @@ impl<'w> ProposalCase<'w> {
             weighting.cap.is_some() || matches!(weighting.basis, Basis::Mixed(_)) || self.scenario.is_federated(stage);
         let notes = [
             (is_relative && self.suspended().is_some(), "weights as before the suspension"),
+            (self.deciding_body(id).is_some_and(|body| self.scenario.is_unstaffed(body)), "a body on the way has no members yet"),
             (stage.chair.is_some(), "the chair's casting vote decides a tie"),
             (stage.judge != Judge::Nobody, "no objection is dismissed"),
             (stage.mechanism.bond() > Money(0), "everybody can afford to object"),

@@ -54,7 +54,7 @@ pub struct DecisiveSeat<'s> {
 
 /// The heaviest such seat of every stage that has one.
 pub fn all<'s>(world: &World<'s>) -> Vec<DecisiveSeat<'s>> {
-    StageContext::all(world.scenario()).into_iter().filter_map(|venue| DecisiveSeat::find(world, venue)).collect()
+    StageContext::staffed(world.scenario()).into_iter().filter_map(|venue| DecisiveSeat::find(world, venue)).collect()
 }
 
 /// Those whose no is not overruled further on the way.

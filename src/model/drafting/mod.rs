@@ -4,6 +4,7 @@
 //!   the text                  limits, clocks and meetings, stages that no way leads to, controls without effect
 //!   the seats as runs begin   recusal, weights, a seat that decides alone
 //!   pilot runs                who reads and who votes in time, what limits stop, and when the money ends
+//!   changes                   all of that under each version, changes that cannot begin, and power that is too easy to get or keep
 //! ```
 //!
 //! Cheap checks run whenever a scenario is loaded. These do not, because sweeps load thousands.
@@ -12,12 +13,15 @@
 //! Turnout is measured in the engine. It depends on reading queues, earlier stages, the stakes and delegation: a formula would
 //! be a second model, and disagree with the first.
 
+mod change_gates;
+mod change_powers;
 mod dominant_seat;
 mod offices;
 mod overload;
 mod pilot;
 mod runway;
 mod sanctions;
+mod snapshots;
 mod spending_controls;
 mod stage_context;
 mod stage_pilot;
@@ -28,8 +32,8 @@ mod unused_stages;
 
 use crate::engine::Simulation;
 use crate::scenario::{Body, BodyKind, Document, Length, Problem, Scenario};
-use folkmoot_base::rules::Defect;
-use pilot::Pilot;
+use folkmoot_base::rules::{Defect, Flaw};
+use pilot::{Observations, Pilot};
 use stage_context::StageContext;
 
 /// What comes about less often than this practically never does.
@@ -38,39 +42,89 @@ const RARE_EVENT_SHARE: f64 = 0.1;
 /// Runs whose seats must all show a fault: holdings may be drawn, and seats elected.
 const N_SEAT_CHECK_RUNS: u64 = 5;
 
+/// A warning before it has a place in the author's text.
+#[derive(Clone)]
+struct Finding {
+    /// `None` for an overload.
+    flaw: Option<Flaw>,
+    path: String,
+    message: String,
+    hint: String,
+}
+
+impl From<Defect> for Finding {
+    fn from(Defect { flaw, path, message, hint, .. }: Defect) -> Finding {
+        Finding { flaw: Some(flaw), path, message, hint }
+    }
+}
+
+/// What is wrong with one set of rules and members.
+struct Review {
+    /// Each with whether it says that something is never used, which is a flaw only if it holds in every version.
+    flaws: Vec<(Finding, bool)>,
+    overloads: Vec<Finding>,
+    /// Paths of the stages whose turnout could not be tried.
+    untried: Vec<String>,
+}
+
 /// Adds to the warnings that reading a scenario gave; a stage, or any other place, is told of once for each kind of error.
 /// Gives the paths of the stages whose turnout could not be tried.
 pub(crate) fn add_drafting_warnings(scenario: &Scenario, document: &Document, warnings: &mut Vec<Problem>) -> Vec<String> {
-    let (mut pilot, honest) = (Pilot::new(), without_adversary(scenario.clone()));
+    let (mut pilot, honest) = (Pilot::one_of(1), without_adversary(scenario.clone()));
     let trial = pilot.survey(&honest);
-    let mut defects = scenario.cost_gap_defects(true);
-    defects.extend(scenario.kinds.iter().flat_map(|kind| kind.overlap_defects(&scenario.currency)));
-    defects.extend(unused_stages::defects(scenario, &trial, &mut pilot));
-    defects.extend(at_the_start(scenario));
-    defects.extend(offices::defects(scenario));
-    defects.extend(sanctions::defects(Simulation::new(scenario, 0).world()));
-    defects.extend(spending_controls::defects(scenario, &trial));
-    let (observed, untried) = turnout::defects(&honest, &trial, &mut pilot, &defects);
-    defects.extend(observed);
-    defects.extend(runway::runway(scenario, &trial));
-    for problem in defects.into_iter().map(|defect| document.warning(defect)) {
-        if !warnings.iter().any(|told| told.flaw == problem.flaw && told.span == problem.span && told.text == problem.text) {
+    let (mut findings, untried) = if scenario.changes.is_empty() {
+        let Review { flaws, overloads, untried } = review(scenario, Some(&trial), &mut pilot);
+        (flaws.into_iter().map(|(finding, _)| finding).chain(overloads).collect(), untried)
+    } else {
+        snapshots::review_all(scenario, document, warnings)
+    };
+    findings.extend(runway::runway(scenario, &trial).map(Finding::from));
+    let first_overload = findings.iter().position(|finding| finding.flaw.is_none()).unwrap_or(findings.len());
+    findings.splice(first_overload..first_overload, overload::cells(scenario));
+    for Finding { flaw, path, message, hint } in findings {
+        let problem = Problem { flaw, ..document.at(&path, message).hint(hint).warning() };
+        let is_told = |told: &Problem| told.flaw == flaw && told.span == problem.span && told.text == problem.text;
+        if flaw.is_none() || !warnings.iter().any(is_told) {
             warnings.push(problem);
         }
     }
-    warnings.extend(overload::warnings(scenario, &trial, document));
     untried
 }
 
+/// Reviews rules that do not change. Without a `trial` of them, only the text and the seats are looked at.
+fn review(scenario: &Scenario, trial: Option<&Observations>, pilot: &mut Pilot) -> Review {
+    let nothing = Observations::default();
+    let seen = trial.unwrap_or(&nothing);
+    let mut defects = scenario.cost_gap_defects(true);
+    defects.extend(scenario.kinds.iter().flat_map(|kind| kind.overlap_defects(&scenario.currency)));
+    let unused = unused_stages::defects(scenario, seen, trial.is_some().then_some(&mut *pilot));
+    defects.extend(unused.iter().cloned());
+    defects.extend(at_the_start(scenario));
+    defects.extend(offices::defects(scenario));
+    defects.extend(sanctions::defects(Simulation::new(scenario, 0).world()));
+    defects.extend(spending_controls::defects(scenario, seen));
+    let observe = |trial| turnout::defects(&without_adversary(scenario.clone()), trial, pilot, &defects);
+    let (observed, untried) = trial.map(observe).unwrap_or_default();
+    let with_scope = |defect: Defect| {
+        let is_unused = defect.flaw == Flaw::IdleControl || defect.flaw == Flaw::UnreachableStage && unused.contains(&defect);
+        (Finding::from(defect), is_unused)
+    };
+    Review {
+        flaws: defects.into_iter().chain(observed).map(with_scope).collect(),
+        overloads: overload::queues(scenario, seen),
+        untried,
+    }
+}
+
 fn without_adversary(mut scenario: Scenario) -> Scenario {
-    scenario.organisation.adversary = None;
+    scenario.edit_every_version(|rules| rules.organisation.adversary = None);
     scenario
 }
 
 /// What the seats show before anybody has acted, with the numbers of the first run.
 pub fn at_the_start(scenario: &Scenario) -> Vec<Defect> {
     let look = |sim: &Simulation| {
-        let (world, venues) = (sim.world(), StageContext::all(scenario));
+        let (world, venues) = (sim.world(), StageContext::staffed(scenario));
         let mut found = unreachable_outcomes::unheld(world);
         found.extend(time_limits::void_meetings(world));
         let checks = [time_limits::cut_short, time_limits::outlasting, time_limits::office];

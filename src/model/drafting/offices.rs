@@ -38,7 +38,10 @@ fn idle_recusal_defect(venue: &StageContext) -> Option<Defect> {
     let (why, hint) = match venue.body() {
         None => (format!("nobody is asked in `{}`", stage.name), "remove `recuse`"),
         Some(_) if sources.all(|at| scenario.sources[at].is_motion) => {
-            ("only motions take this route, and the accused never has a say in those".to_owned(), "remove `recuse`")
+            let amends = scenario.change_moved_by(venue.source).is_some();
+            let why =
+                if amends { "nobody stands aside from a change of the rules" } else { "the accused never has a say in those" };
+            (format!("only motions take this route, and {why}"), "remove `recuse`")
         }
         Some(body) if stage.recuses_beneficiaries => (
             format!("nobody in `{}` proposes `{kind}` or benefits from it", body.name),

@@ -4,7 +4,7 @@
 use super::stage_context::StageContext;
 use crate::engine::Simulation;
 use crate::event::{Event, Outcome};
-use crate::scenario::{Scenario, SpendingControl, overflows};
+use crate::scenario::{ChangeSet, Scenario, SpendingControl, overflows};
 use crate::world::{Closing, World};
 use folkmoot_base::rules::{Asks, Ending, Facts, QuorumCheck, Verdict};
 use folkmoot_base::units::{BodyId, KindId, PartyId, ProposalId, SourceId, StageId, Tick};
@@ -73,8 +73,9 @@ struct ProposalReaders {
 }
 
 impl Pilot {
-    pub fn new() -> Pilot {
-        Pilot { budget: PILOT_STEP_BUDGET }
+    /// Creates one of so many pilots of a review, which together do at most twice the work of a single one.
+    pub fn one_of(n_pilots: usize) -> Pilot {
+        Pilot { budget: 2 * PILOT_STEP_BUDGET / n_pilots.max(2) as u64 }
     }
 
     /// Runs of the scenario as it is, until there is no doubt of the money, nor of any stage that a usual run comes to.
@@ -104,10 +105,14 @@ impl Pilot {
         let (mut seen, reserve, parties) = (Observations::default(), self.budget - self.budget / 3, scenario.demand.parties);
         let (mut sim, is_short) = (Simulation::new(scenario, 0), has_short_runway(scenario));
         for replicate in 1..=MAX_RUNS {
-            let (mut open, mut dry) = (BTreeMap::new(), None);
+            let (mut open, mut dry, mut has_changed) = (BTreeMap::new(), None, false);
             while sim.step() {
                 let world = sim.world();
-                seen.record_tick(world, &mut open);
+                // Stages are counted by their place in the routes of day 0.
+                has_changed |= world.changes_in_force() != ChangeSet::default();
+                if !has_changed {
+                    seen.record_tick(world, &mut open);
+                }
                 let is_limited = |proposal| {
                     let mut events = sim.events().iter();
                     events.any(|it| matches!(*it, Event::OverLimit(id, by) if id == proposal && by != SpendingControl::Reserve))
@@ -130,7 +135,7 @@ impl Pilot {
                 }
             }
             seen.dry.push(dry);
-            for (proposal, id) in sim.world().queued() {
+            for (proposal, id) in sim.world().queued().filter(|_| !has_changed) {
                 seen.stages.entry(StageContext::of(sim.world(), proposal, id).key()).or_default().n_queued += 1;
             }
             if replicate >= MIN_RUNS && is_enough(&seen, replicate) {

@@ -25,14 +25,20 @@ pub fn runway(scenario: &Scenario, trial: &Observations) -> Option<Defect> {
     dry.sort_unstable();
     let (n_dry, n_runs) = (dry.len() as f64, trial.dry.len() as f64);
     // Rules that refuse some of it may make the money last; one that lets nothing pass only hides that it does not.
-    let is_stuck = trial.stages.values().any(|sample| f64::from(sample.n_passed) <= RARE_EVENT_SHARE * f64::from(sample.n_ended));
-    let spare = scenario.spendable_funds() * (1.0 - horizon / months);
+    // Stages are only sampled until the first change, which is too short to tell.
+    let is_fixed = scenario.live_changes().is_empty();
+    let mut samples = trial.stages.values().filter(|_| is_fixed);
+    let is_stuck = samples.any(|sample| f64::from(sample.n_passed) <= RARE_EVENT_SHARE * f64::from(sample.n_ended));
+    let funds = scenario.spendable_funds();
+    let spare = if is_fixed { funds * (1.0 - horizon / months) } else { funds - scenario.expected_requests() };
     if months < horizon && (n_dry >= RARE_EVENT_SHARE * n_runs || is_stuck) {
         let missing = (-spare).ceil() as u64;
         let missing = missing.saturating_add(1).checked_next_multiple_of(10_u64.pow(missing.max(10).ilog10() - 1))?;
         let missing = format::with_currency(&scenario.currency, &format::count(missing));
-        let message =
-            format!("if every proposal were approved, the money would last {months:.1} months (a run lasts {horizon:.1} months)");
+        let changes = if is_fixed { "" } else { " and each change came at its earliest" };
+        let message = format!(
+            "if every proposal were approved{changes}, the money would last {months:.1} months (a run lasts {horizon:.1} months)"
+        );
         let lower = if reserve.is_some() { " lower the `reserve`," } else { "" };
         let hint =
             format!("increase the money paid in during the run by {missing},{lower} or expect accepted work to go unfunded");

@@ -34,8 +34,8 @@ pub fn defects(world: &World) -> Vec<Defect> {
         }
         Some(Dismissal::AtOnce) | None => {}
     }
-    found.extend(StageContext::all(scenario).iter().filter_map(|venue| emptied_window_defect(venue, sanctions)));
-    found.extend(StageContext::all(scenario).iter().filter_map(|venue| vacant_seat_defect(venue, sanctions)));
+    found.extend(StageContext::staffed(scenario).iter().filter_map(|venue| emptied_window_defect(venue, sanctions)));
+    found.extend(StageContext::staffed(scenario).iter().filter_map(|venue| vacant_seat_defect(venue, sanctions)));
     found
 }
 
@@ -172,7 +172,11 @@ fn undecided_motion_defect(scenario: &Scenario, id: SourceId) -> Option<Defect> 
         step = route::advance(&kind.route, stage, Ending::Pass, Money(0), u8::MAX);
     }
     let body = scenario.bodies.iter().find(|body| body.removal == Some(id));
-    let path = body.map_or_else(|| "sanctions.dismiss.proposed.kind".to_owned(), |body| body_path(body, "removal.kind"));
+    let path = match (body, scenario.change_moved_by(id)) {
+        (Some(body), _) => body_path(body, "removal.kind"),
+        (None, Some(change)) => format!("changes.{}.proposed.kind", change.name),
+        (None, None) => "sanctions.dismiss.proposed.kind".to_owned(),
+    };
     let message = format!("nobody decides on these motions: they cost nothing, and `{}` asks nobody at that cost", kind.name);
     let hint = "name a `kind` with a stage that has no `cost_above`, or add such a kind for motions";
     Some(Defect::new(Flaw::GapOrOverlap, path, message, hint))

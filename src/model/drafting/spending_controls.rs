@@ -62,7 +62,7 @@ fn applies_to(scenario: &Scenario, control: SpendingControl, source: &Source) ->
 /// A budget only sets money aside, so that without a limit per period the cell spends beyond it.
 fn budget_defect(scenario: &Scenario, cell: &Cell) -> Option<Defect> {
     let Budget { amount, every } = cell.budget?;
-    let mut work = scenario.paying_sources().filter(|source| source.cell().is_some() && source.body == cell.body);
+    let mut work = scenario.paying_sources().filter(|source| source.cell().is_some() && source.own_body == cell.body);
     let is_unlimited = |source: &Source| scenario.limits_on(source, None).all(|(_, limit)| limit.amount.is_none());
     let (name, terms) = (&cell.name, format!("{{ amount = {}, every = \"{every}\" }}", amount.major()));
     let message = format!("this budget limits nothing: what `{name}` spends beyond it is paid from the common pool");

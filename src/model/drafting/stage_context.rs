@@ -19,13 +19,27 @@ pub type SeatHolder = (usize, PartyId, Weight);
 impl<'s> StageContext<'s> {
     /// Every stage of a kind that has a source; once for each team where teams decide for themselves.
     pub fn all(scenario: &'s Scenario) -> Vec<StageContext<'s>> {
+        StageContext::of_sources(scenario, |_| true)
+    }
+
+    fn of_sources(scenario: &'s Scenario, counts: impl Fn(SourceId) -> bool) -> Vec<StageContext<'s>> {
         let of_source = |at: usize| {
             let stages = 0..scenario.kinds[scenario.sources[at].kind.idx()].route.len();
             stages.map(move |idx| StageContext { scenario, source: SourceId::at(at), id: StageId::at(idx) })
         };
-        let mut all: Vec<StageContext> = (0..scenario.sources.len()).flat_map(of_source).collect();
+        let mut all: Vec<StageContext> =
+            (0..scenario.sources.len()).filter(|at| counts(SourceId::at(*at))).flat_map(of_source).collect();
         all.sort_by_key(StageContext::key);
         all.dedup_by_key(|venue| venue.key());
+        all
+    }
+
+    /// Returns the stages in which proposals meet a whole body from the start. A stage that still waits for its proposers or for
+    /// some of its members is judged once a change has brought them.
+    pub fn staffed(scenario: &'s Scenario) -> Vec<StageContext<'s>> {
+        let is_whole = |body: &Body| !body.groups.is_empty() && body.groups.iter().all(|group| !scenario.is_absent(*group));
+        let mut all = StageContext::of_sources(scenario, |source| !scenario.is_dormant(source));
+        all.retain(|venue| !scenario.evolves() || venue.body().is_none_or(is_whole));
         all
     }
 
@@ -48,7 +62,7 @@ impl<'s> StageContext<'s> {
     }
 
     pub fn body_id(&self) -> Option<BodyId> {
-        self.stage().decider.body(self.scenario.sources[self.source.idx()].body)
+        self.stage().decider.body(self.scenario.sources[self.source.idx()].own_body)
     }
 
     /// Who is asked; `None` where time alone decides.
@@ -63,7 +77,7 @@ impl<'s> StageContext<'s> {
 
     /// Whether a group of its body stands aside, as beneficiaries, from the proposals of a source.
     pub fn is_recused(&self, group: usize, source: SourceId) -> bool {
-        self.body().is_some_and(|body| self.scenario.is_group_recused(self.stage(), body.groups[group], source))
+        self.body().is_some_and(|body| self.scenario.is_group_recused(self.stage(), body.groups_in_any_version[group], source))
     }
 
     /// Whether members are asked for objections, and not for ballots.
@@ -87,6 +101,11 @@ impl<'s> StageContext<'s> {
     /// The path of a key of the stage.
     pub fn path(&self, key: &str) -> String {
         format!("decisions.{}.route.{}.{key}", self.scenario.kinds[self.kind().idx()].name, self.id.0)
+    }
+
+    /// Returns the path of the stage by its name.
+    pub fn named_path(&self) -> String {
+        format!("decisions.{}.route.{}", self.scenario.kinds[self.kind().idx()].name, self.stage().name)
     }
 
     /// The path of a key of its rule.
@@ -115,7 +134,7 @@ impl<'s> StageContext<'s> {
 
     /// The rule's last word, where each seat is in favour, against, or stays away (`None`).
     pub fn verdict(&self, seats: &[SeatHolder], is_in_favour: impl Fn(PartyId) -> Option<bool>) -> Verdict {
-        let mut groups = vec![GroupFacts::default(); self.body().map_or(0, |body| body.groups.len())];
+        let mut groups = vec![GroupFacts::default(); self.body().map_or(0, |body| body.groups_in_any_version.len())];
         let mut facts = Facts { elapsed: Ticks(u32::MAX), ..Facts::all_spoken(Side::default()) };
         let takes_objections = self.takes_objections();
         for &(group, party, weight) in seats {

@@ -28,7 +28,7 @@ const EXTRA_PROPOSALS_NOTE: &str = " (tested with extra proposals)";
 /// What the runs show, but for what follows from a fault of the same stage that is `known`; and the stages that could not be tried.
 pub fn defects(scenario: &Scenario, trial: &Observations, pilot: &mut Pilot, known: &[Defect]) -> (Vec<Defect>, Vec<String>) {
     let (mut found, mut untried) = (Vec::<Defect>::new(), Vec::new());
-    for venue in StageContext::all(scenario) {
+    for venue in StageContext::staffed(scenario) {
         let Some(body) = venue.body() else { continue };
         let (stage, place, seen) = (venue.stage(), venue.path(""), trial.stages.get(&venue.key()));
         let causes = [Flaw::UnmetQuorum, Flaw::ShortWindow, Flaw::FutileObjections, Flaw::UnheldWeight];
@@ -58,7 +58,7 @@ pub fn defects(scenario: &Scenario, trial: &Observations, pilot: &mut Pilot, kno
         // Where nothing is carried out, no reputation is earned.
         let rehearsed = is_rare.then(|| try_under(scenario)).flatten().filter(|sample| sample.has_weight);
         let Some(sample) = rehearsed.as_ref().or(seen).filter(|sample| sample.n_ended >= FEWEST) else {
-            untried.push(format!("decisions.{}.route.{}", scenario.kinds[venue.kind().idx()].name, stage.name));
+            untried.push(venue.named_path());
             continue;
         };
         let quorums = sample.hurdles.values().filter_map(|hurdles| unmet_quorum_defect(&venue, sample, hurdles));

@@ -52,7 +52,7 @@ pub fn defects(world: &World, venue: &StageContext) -> Vec<Defect> {
             return [found, defects].concat();
         }
     }
-    let proposer = seats.iter().rposition(|(group, ..)| proposes[body.groups[*group].idx()]);
+    let proposer = seats.iter().rposition(|(group, ..)| proposes[body.groups_in_any_version[*group].idx()]);
     if let Some(proposer) = proposer.filter(|_| stage.recuses_proposer && !venue.is_for_motions() && n_seats == seats.len()) {
         seats.remove(proposer);
         found.extend(recusal_defects(venue, body, &seats));
@@ -86,12 +86,16 @@ fn beneficiary_defects(venue: &StageContext, body: &Body, seats: &[SeatHolder], 
 
 /// What the rule itself finds wrong with these seats.
 fn mechanism_defects(venue: &StageContext, body: &Body, seats: &[SeatHolder]) -> Vec<Defect> {
+    // The first seats say nothing of a body that keeps growing.
+    if body.groups.iter().any(|group| venue.scenario.groups[group.idx()].membership.joins.is_some_and(|rate| rate.count > 0.0)) {
+        return Vec::new();
+    }
     let (rule, n_seats) = (&venue.stage().mechanism, seats.len() as u32);
     let seats = Vec::from_iter(seats.iter().map(|&(group, party, it)| (group, party, without_casting_vote(venue.stage(), it))));
     // Reputation is earned as a run goes on.
     let is_fixed = !rule.weighting().basis.reads(Measure::Reputation);
     let votes = Some(seats.iter().map(|(.., weight)| *weight).sum::<Weight>()).filter(|votes| votes.0 > 0 && is_fixed);
-    let mut groups = vec![0; body.groups.len()];
+    let mut groups = vec![0; body.groups_in_any_version.len()];
     seats.iter().for_each(|(group, ..)| groups[*group] += 1);
     let groups = Vec::from_iter(body.drawn.is_none().then_some(groups));
     let mut found = rule.check(&Electors { seats: Some(n_seats), groups, votes });
@@ -174,7 +178,7 @@ fn weightless_group_defect(venue: &StageContext, body: &Body, seats: &[SeatHolde
     let is_shared = rule.counts_weight() && seats.iter().filter(|(.., weight)| weight.0 > 0).count() > 1;
     let matters = |house: &[SeatHolder]| has_part(house[0].0) || is_shared && 2 * house.len() > seats.len();
     let house = seats.chunk_by(|one, next| one.0 == next.0).find(|house| matters(house) && is_weightless(house))?;
-    let name = &venue.scenario.groups[body.groups[house[0].0].idx()].name;
+    let name = &venue.scenario.groups[body.groups_in_any_version[house[0].0].idx()].name;
     let has = if has_part(house[0].0) { "counts as a group" } else { "has most of the seats" };
     let message = format!("`{name}` {has}, but holds no voting weight");
     let hint = "give the group voting weight, or write `weight = \"per_seat\"`";
@@ -199,7 +203,8 @@ pub fn unheld(world: &World) -> Vec<Defect> {
         Some(Measure::Reputation) => scenario.organisation.reputation.is_some(),
         Some(Measure::Seat) | None => true,
     };
-    if !world.seats().members(protest.body).any(holds) {
+    let is_incomplete = scenario.bodies[protest.body.idx()].groups.iter().any(|group| scenario.is_absent(*group));
+    if !is_incomplete && !scenario.is_unstaffed(protest.body) && !world.seats().members(protest.body).any(holds) {
         let message = format!("nobody in `{}` holds any weight in a protest", scenario.bodies[protest.body.idx()].name);
         let hint = "give the members weight, or write `weight = \"per_seat\"`";
         found.push(Defect::new(Flaw::UnheldWeight, "protest.weight", message, hint));

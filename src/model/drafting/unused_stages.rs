@@ -18,12 +18,13 @@ const NEGLIGIBLE_SHARE: f64 = 1e-3;
 pub type Way = Vec<(StageId, Next)>;
 
 /// Every such stage, unless a trial run came to it all the same: the adversary may ask for what nobody else does.
-pub fn defects(scenario: &Scenario, trial: &Observations, pilot: &mut Pilot) -> Vec<Defect> {
+/// Without a `pilot` the adversary is not tried.
+pub fn defects(scenario: &Scenario, trial: &Observations, mut pilot: Option<&mut Pilot>) -> Vec<Defect> {
     let mut attacked = None;
     let mut is_entered = |kind, stage| {
-        let has_adversary = scenario.organisation.adversary.is_some();
+        let pilot = pilot.as_mut().filter(|_| scenario.organisation.adversary.is_some());
         trial.has_opened(kind, stage)
-            || has_adversary && attacked.get_or_insert_with(|| pilot.survey(scenario)).has_opened(kind, stage)
+            || pilot.is_some_and(|pilot| attacked.get_or_insert_with(|| pilot.survey(scenario)).has_opened(kind, stage))
     };
     let mut found = Vec::new();
     for (idx, kind) in scenario.kinds.iter().enumerate() {

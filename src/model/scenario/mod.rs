@@ -62,6 +62,7 @@ pub use spending::{Income, Limit, SpendingControl, TreasuryPolicy, Wallet};
 use syntax::{document, later_keys, read, retired, set, write};
 pub use timing::Timing;
 pub use variations::{Knob, NO_RUN_READS, knobs, places};
+pub(crate) use version_files::snapshot_text;
 pub use versions::Versions;
 
 pub use ambiguous_numbers::{doubtful, has_two_meanings, is_thousands, plainly};

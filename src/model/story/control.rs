@@ -2,7 +2,7 @@
 
 use super::Names;
 use super::words::{exact_money, joined, list};
-use crate::control::{ABOVE_LIMIT, Coalitions, Control, Motion, NOT_COMPUTED, Procedure};
+use crate::control::{ABOVE_LIMIT, Coalitions, Control, Motion, NO_MEMBERS, NOT_COMPUTED, Procedure};
 use crate::scenario::{Dismissal, Pays, Scenario, SpendingControl, Trigger};
 use folkmoot_base::power::Compound;
 use folkmoot_base::rules::weight::Basis;
@@ -39,13 +39,14 @@ pub fn sentences(scenario: &Scenario, procedure: &Procedure) -> String {
 
 /// Who has no say on the way: sentences that each end in a space.
 fn who_stands_aside(scenario: &Scenario, procedure: &Procedure) -> String {
-    if procedure.control.as_ref().is_err_and(|why| *why == ABOVE_LIMIT) {
+    if matches!(procedure.control, Err(ABOVE_LIMIT | NO_MEMBERS)) {
         return String::new();
     }
     let absent = match procedure.motion {
         None => procedure
             .proposer
             .map(|party| format!("Suppose that {} asks, and so must stand aside. ", member_name(scenario, party))),
+        Some(Motion { is_amendment: true, .. }) => None,
         Some(Motion { accused: None, .. }) => Some("Suppose that the accused has no seat in these stages. ".to_owned()),
         Some(Motion { accused: Some(party), .. }) => {
             Some(format!("Suppose that {} is accused, and so has no say. ", member_name(scenario, party)))
@@ -121,7 +122,7 @@ pub fn told(scenario: &Scenario, control: &Result<Control, &'static str>) -> Str
             let [carry, stop] = [(&control.carry, "pass"), (&control.stop, "stop")].map(|side| who_can(scenario, control, side));
             format!("{carry} {stop}")
         }
-        Err(why @ (Compound::NEVER | Compound::ALWAYS | ABOVE_LIMIT)) => format!("{}.", capital(why)),
+        Err(why @ (Compound::NEVER | Compound::ALWAYS | ABOVE_LIMIT | NO_MEMBERS)) => format!("{}.", capital(why)),
         Err(why) if why.starts_with(NOT_COMPUTED) => format!("{}.", capital(why)),
         Err(why) => format!("Who can pass or stop it cannot be read off the rules: {why}."),
     }

@@ -18,9 +18,12 @@ impl Scene<'_> {
         })
     }
 
-    /// What no member knows for certain: whether the accused is guilty.
-    pub(super) fn guilt(&self, motion: ProposalId) -> &'static str {
-        if self.world.proposals().merit()[motion.idx()] > 0.0 { "the accused is guilty" } else { "the accused is innocent" }
+    /// What no member knows for certain: whether the accused is guilty, or what merit a fully informed member sees in a change.
+    pub(super) fn motion_merit(&self, motion: ProposalId) -> String {
+        match (accused(self.world, motion), self.world.proposals().merit()[motion.idx()]) {
+            (None, merit) => format!("an informed member sees a merit of {}", folkmoot_base::format::fixed(merit, 2)),
+            (Some(_), merit) => format!("the accused is {}", if merit > 0.0 { "guilty" } else { "innocent" }),
+        }
     }
 
     /// Why a proposal is void.
@@ -28,8 +31,11 @@ impl Scene<'_> {
         if let Some(party) = accused(self.world, p).filter(|party| !self.world.parties().active()[party.idx()]) {
             return format!("{} is no longer a member", self.names.party(party));
         }
-        let is_motion = accused(self.world, p).is_some();
-        let rule = &self.names.scenario.kinds[self.world.kind_of(p).idx()].admission;
+        if self.has_cell_closed(p) {
+            return "its cell has closed".to_owned();
+        }
+        let is_motion = self.world.proposals().subject()[p.idx()].is_some();
+        let rule = &self.world.rules().kinds[self.world.kind_of(p).idx()].admission;
         match (rule.bars_thieves && !is_motion, rule.holding) {
             _ if !is_motion && self.is_proposer_dismissed(p) => "its proposer has been dismissed",
             (true, None) => "its proposer was caught stealing and may no longer propose",
@@ -40,10 +46,24 @@ impl Scene<'_> {
     }
 
     /// Why instalments are cancelled, unless the discovery before it says so, and what that frees.
-    pub(super) fn describe_cancellation(&self, p: ProposalId, freed: Money) -> String {
+    pub(super) fn describe_cancellation(&self, p: ProposalId) -> String {
+        // A closure cancels the instalments and the work, in two events.
+        let freed = self.world.events().iter().filter_map(|event| match *event {
+            Event::Cancelled(proposal, freed) if proposal == p => Some(freed),
+            _ => None,
+        });
+        let freed = self.names.fmt_money(freed.sum::<Money>());
+        if self.has_cell_closed(p) {
+            return format!("with its cell closed, the rest of its work is cancelled, which frees {freed}");
+        }
         let is_discovered = self.world.events().contains(&Event::Discovered(p));
         let cause = if !is_discovered && self.is_proposer_dismissed(p) { "with its proposer dismissed, " } else { "" };
-        format!("{cause}its remaining instalments are cancelled, which frees {}", self.names.fmt_money(freed))
+        format!("{cause}its remaining instalments are cancelled, which frees {freed}")
+    }
+
+    /// Returns whether the cell that would do a proposal's work has closed in this tick.
+    pub(super) fn has_cell_closed(&self, p: ProposalId) -> bool {
+        self.names.source(self.world, p).cell().is_some_and(|cell| self.world.events().contains(&Event::CellClosed(cell)))
     }
 
     /// Returns whether the proposer has been dismissed in this tick.
@@ -54,7 +74,7 @@ impl Scene<'_> {
 
     /// Which control keeps a proposal from being paid, and by which of its limits.
     pub(super) fn describe_excess(&self, p: ProposalId, control: SpendingControl) -> String {
-        let (scenario, name) = (self.names.scenario, self.names.spending_control(control));
+        let (scenario, name) = (self.world.rules(), self.names.spending_control(control));
         let limit = match control {
             SpendingControl::Reserve => return "it would break into the reserve".to_owned(),
             SpendingControl::Wallet(_) => return format!("{name} does not cover it"),

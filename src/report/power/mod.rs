@@ -5,8 +5,9 @@ pub mod routes;
 pub mod sheet;
 pub mod stages;
 
-use crate::scenario::Scenario;
+use crate::scenario::{ChangeSet, Scenario};
 use serde::Serialize;
+use serde_json::{Value, json};
 
 /// Voting power in a scenario at the start of a run, if every member votes for or against.
 #[derive(Serialize)]
@@ -24,13 +25,90 @@ pub struct PowerReport {
     /// Who can have a member dismissed, as sentences, if that needs no motion.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub dismissal: Option<String>,
+    /// The changes that alter any of the above, each after its prerequisites.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub changes: Vec<PowerUnderChange>,
+}
+
+/// Voting power while a change and its prerequisites are in force, among the members whom they leave.
+#[derive(Serialize)]
+pub struct PowerUnderChange {
+    /// The name of the change.
+    pub under: String,
+    /// The names of its prerequisites.
+    pub after: Vec<String>,
+    /// Power across all stages, as on day 0.
+    pub whole_way: Vec<routes::RoutePower>,
+    /// Power in each stage, as on day 0.
+    pub stages: Vec<stages::AtRest>,
+    /// Who can have a member dismissed, as sentences, if that needs no motion.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub dismissal: Option<String>,
+    /// The places in `whole_way` and in `stages` of what is not the same under the prerequisites alone.
+    #[serde(skip)]
+    pub(crate) altered: [Vec<usize>; 2],
+    /// The kind and name of each stage that the change removes.
+    #[serde(skip)]
+    pub(crate) removed_stages: Vec<[String; 2]>,
+}
+
+/// What a report says, in a form that can be compared.
+#[derive(Clone, Default, PartialEq)]
+struct Fingerprint {
+    /// The routes and the stages.
+    tables: [Vec<Value>; 2],
+    stage_names: Vec<[String; 2]>,
+    dismissal: Option<String>,
 }
 
 impl PowerReport {
     /// Computes the indices: exactly if that takes only seconds, and otherwise by sampling.
     pub fn new(scenario: &Scenario) -> Self {
+        if scenario.changes.is_empty() {
+            return PowerReport::at_the_start(scenario);
+        }
+        let none = ChangeSet::default();
+        let under = |set| scenario.snapshot(set, set).map(|frozen| PowerReport::at_the_start(&frozen));
+        let mut report = under(none).unwrap_or_else(|| PowerReport::at_the_start(scenario));
+        // A set of prerequisites is usually that of an earlier change, and a large game takes seconds.
+        let mut known = vec![(none, report.fingerprint())];
+        for id in scenario.live_changes().into_iter().filter(|id| scenario.changes[id.idx()].alters_organisation()) {
+            let (with, without) = (scenario.with_prerequisites(id), scenario.with_prerequisites(id).with(id, false));
+            let Some(new) = under(with) else { continue };
+            let old = known.iter().find(|(set, _)| *set == without).map(|(_, old)| old.clone());
+            let (old, now) = (old.or_else(|| Some(under(without)?.fingerprint())).unwrap_or_default(), new.fingerprint());
+            if old != now {
+                let name = |id: crate::units::ChangeId| scenario.changes[id.idx()].name.clone();
+                let altered = [0, 1].map(|part| {
+                    (0..now.tables[part].len()).filter(|at| !old.tables[part].contains(&now.tables[part][*at])).collect()
+                });
+                let removed_stages = old.stage_names.iter().filter(|stage| !now.stage_names.contains(stage)).cloned().collect();
+                let (after, PowerReport { whole_way, stages, dismissal, .. }) = (without.iter().map(name).collect(), new);
+                report.changes.push(PowerUnderChange {
+                    under: name(id),
+                    after,
+                    whole_way,
+                    stages,
+                    dismissal,
+                    altered,
+                    removed_stages,
+                });
+            }
+            known.push((with, now));
+        }
+        report
+    }
+
+    fn fingerprint(&self) -> Fingerprint {
+        let mut stage_names = Vec::from_iter(self.stages.iter().map(|it| [it.kind.clone(), it.stage.clone()]));
+        stage_names.dedup();
+        let tables = [self.whole_way.iter().map(|it| json!(it)).collect(), self.stages.iter().map(|it| json!(it)).collect()];
+        Fingerprint { tables, stage_names, dismissal: self.dismissal.clone() }
+    }
+
+    fn at_the_start(scenario: &Scenario) -> Self {
         let (whole_way, stages) = (routes::power_of_all_routes(scenario), stages::of(scenario));
         let (seed, dismissal) = (scenario.seed.to_string(), crate::story::control::dismissal_without_motion(scenario));
-        PowerReport { scenario: scenario.name.clone(), seed, replicate: 0, whole_way, stages, dismissal }
+        PowerReport { scenario: scenario.name.clone(), seed, replicate: 0, whole_way, stages, dismissal, changes: Vec::new() }
     }
 }

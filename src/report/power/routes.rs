@@ -44,15 +44,18 @@ pub struct RoutePower {
     pub bounds: Vec<String>,
 }
 
-/// A motion to dismiss a member, or to remove one from a body.
+/// A motion to dismiss a member, to remove one from a body, or to change the rules.
 #[derive(Serialize)]
 pub struct MotionSubject {
-    /// The name of the stream: `dismissal`, or `BODY_removal`.
+    /// The name of the stream: `dismissal`, or `BODY_removal`; `amendment` for all that change the rules.
     pub name: String,
-    /// The body from which the accused is removed; `None` for a dismissal.
+    /// The body from which the accused is removed; `None` for any other motion.
     pub removal_from: Option<String>,
     /// The accused, as an example; `None` for one who has no seat in these stages.
     pub accused: Option<String>,
+    /// Whether it changes the rules.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_amendment: bool,
 }
 
 /// Voting power if the elected vote as their electors wish.
@@ -142,7 +145,8 @@ pub(super) fn power_of_all_routes(scenario: &Scenario) -> Vec<RoutePower> {
                 electors_shapley_shubik: tables(control, electing).map(|both| elector_power(scenario, both.into())),
             }),
             motion: procedure.motion.map(|motion| MotionSubject {
-                name: scenario.sources[procedure.source.idx()].name.clone(),
+                name: if motion.is_amendment { "amendment" } else { &scenario.sources[procedure.source.idx()].name }.to_owned(),
+                is_amendment: motion.is_amendment,
                 removal_from: motion.removal_from.map(|body| scenario.bodies[body.idx()].name.clone()),
                 accused: motion.accused.map(|party| member_name(scenario, party)),
             }),

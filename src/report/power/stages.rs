@@ -8,7 +8,7 @@ use crate::power::{Seat, at_rest};
 use crate::rules::Stage;
 use crate::rules::route::Decider;
 use crate::scenario::Scenario;
-use crate::units::{PartyId, SourceId, StageId, Weight};
+use crate::units::{BodyId, PartyId, SourceId, StageId, Weight};
 use crate::world::World;
 
 /// A stage of a kind of decision, before one body.
@@ -46,7 +46,14 @@ pub fn of(scenario: &Scenario) -> Vec<AtRest> {
             let mut seen = std::collections::BTreeSet::new();
             for (source, _) in (0..=u16::MAX).zip(&scenario.sources).filter(|(_, source)| source.kind.idx() == idx) {
                 let row = sim.world().seats().row_of(SourceId(source), stage_id);
-                if seen.insert(sim.world().seats().row(row).body) {
+                let body = sim.world().seats().row(row).body;
+                // Cells that have not formed share one entry, and need none once any has.
+                let is_waiting = |body: &BodyId| stage.decider == Decider::OwnCell && is_empty(sim.world(), *body);
+                let has_formed = || scenario.sources.iter().any(|it| it.kind.idx() == idx && !is_waiting(&it.own_body));
+                if body.is_some_and(|body| is_waiting(&body)) && (has_formed() || !seen.is_empty()) {
+                    continue;
+                }
+                if seen.insert(body) {
                     all.push(stage_power(scenario, sim.world(), stage, row, &kind.name));
                 }
             }
@@ -55,9 +62,14 @@ pub fn of(scenario: &Scenario) -> Vec<AtRest> {
     all
 }
 
+fn is_empty(world: &World, body: BodyId) -> bool {
+    world.scenario().evolves() && world.seats().members(body).next().is_none()
+}
+
 fn stage_power(scenario: &Scenario, world: &World, stage: &Stage, row: usize, kind: &str) -> AtRest {
     let seats = world.seats();
     let body = seats.row(row).body;
+    let is_waiting = body.is_some_and(|body| is_empty(world, body));
     let runs = body.map_or(&[][..], |body| seats.runs(body));
     let holders: Vec<(usize, PartyId, Weight)> = seats.holders(row, world.parties().active()).collect();
     let place_of = |at: usize| holders.partition_point(|(run, ..)| *run < at);
@@ -68,11 +80,18 @@ fn stage_power(scenario: &Scenario, world: &World, stage: &Stage, row: usize, ki
         group.name_of(group.place_of(*party))
     });
     let voters: Vec<Seat> = holders.iter().map(|(group, _, weight)| Seat { group: *group, weight: *weight }).collect();
-    let body = body.map(|body| scenario.bodies[body.idx()].name.clone());
+    let groups = groups.filter(|group| !scenario.evolves() || !group.seats.is_empty());
+    let body =
+        body.filter(|_| !is_waiting || stage.decider != Decider::OwnCell).map(|body| scenario.bodies[body.idx()].name.clone());
     let address = format!("{kind}/{}/{}", stage.name, body.as_deref().unwrap_or_default());
     let per_vote = scenario.per_vote(stage);
     let unit = if (per_vote - Weight::ONE.0 as f64).abs() < 1.0 { Unit::Millionths } else { Unit::Parts(per_vote) };
-    let found = at_rest(&stage.mechanism, &voters, scenario.panel(stage, 0)).map(|game| {
+    let game = if is_waiting {
+        Err("the body has no members yet")
+    } else {
+        at_rest(&stage.mechanism, &voters, scenario.panel(stage, 0))
+    };
+    let found = game.map(|game| {
         let weights = voters.iter().map(|seat| without_casting_vote(stage, seat.weight).0).collect();
         let casting_vote = voters.iter().position(|seat| without_casting_vote(stage, seat.weight) != seat.weight);
         let sheet = Sheet::of(names.collect(), weights, unit, game, (scenario.seed, Key::of(&address)));

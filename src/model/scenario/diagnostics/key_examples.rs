@@ -4,7 +4,7 @@ use crate::scenario::schema::{SCHEMA, ways};
 use serde_json::Value;
 
 /// Paths, where `*` stands for any name, and what may stand there.
-const EXAMPLE_VALUES: [(&str, &str); 74] = [
+const EXAMPLE_VALUES: [(&str, &str); 102] = [
     ("question", "\"Does a longer window protect us?\""),
     ("without", "\"decisions.operational.route.vote\""),
     ("horizon", "\"2 years\""),
@@ -82,6 +82,34 @@ const EXAMPLE_VALUES: [(&str, &str); 74] = [
         "{ insiders = { group = \"partners\", seats = 1 }, plan = [{ self_deal = { share_of_pool = \"5%\", every = \"60 days\" } }] }",
     ),
     ("fair", "{ partners = \"100%\" }"),
+    ("under", "\"reform\""),
+    ("people.*.later", "true"),
+    ("people.*.joins", "\"2 per month\""),
+    ("people.*.turnover", "\"1 per 5 years\""),
+    ("people.*.replaced_after", "\"42 days\""),
+    ("people.*.in_kind", "60_000"),
+    ("people.*.lends", "{ cell = \"makers\", days = \"4 per month\" }"),
+    ("cells.*.later", "true"),
+    ("cells.*.joins", "\"1 per 90 days\""),
+    ("cells.*.turnover", "\"1 per 5 years\""),
+    ("cells.*.replaced_after", "\"42 days\""),
+    ("bodies.*.votes_after", "\"60 days\""),
+    ("proposals.*.done_by", "\"makers\""),
+    ("changes.*.at", "\"90 days\""),
+    ("changes.*.after", "[\"founding\"]"),
+    ("changes.*.wait", "\"60 days\""),
+    ("changes.*.every", "\"90 days\""),
+    ("changes.*.chance", "\"1 per 2 years\""),
+    ("changes.*.when", "[{ thefts_found = { above = 0, within = \"30 days\" } }]"),
+    ("changes.*.proposed", "{ body = \"board\", kind = \"operational\" }"),
+    ("changes.*.set", "{ \"bodies.board.meets.every\" = \"7 days\" }"),
+    ("changes.*.does", "[{ joins = { group = \"makers\", count = 2 } }]"),
+    ("changes.*.lasts", "\"180 days\""),
+    ("changes.*.confirm", "\"120 days\""),
+    ("changes.*.again_after", "\"90 days\""),
+    ("changes.*.pending", "\"restart\""),
+    ("changes.*.overrides", "[\"founding\"]"),
+    ("changes.*.never", "true"),
 ];
 
 /// `key = value` as it may stand at a path.
@@ -170,6 +198,10 @@ kind     = "operational"
 arrivals = "1 per month"
 size     = 1_000
 
+[changes]
+founding = { at = "30 days" }
+reform   = { after = ["founding"], proposed = { body = "board", kind = "operational" }, lasts = "180 days" }
+
 [decisions.operational]
 instalments = { count = 2, every = "30 days" }
 
@@ -187,6 +219,7 @@ instalments = { count = 2, every = "30 days" }
                 "bodies" => "board",
                 "cells" => "makers",
                 "proposals" => "plans",
+                "changes" => "reform",
                 _ => "operational",
             };
             let section = pattern.split('.').next().unwrap_or_default();

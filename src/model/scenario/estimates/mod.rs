@@ -5,5 +5,6 @@ pub(crate) mod expected_merit;
 pub(super) mod longest_route;
 pub(crate) mod outlook;
 pub(super) mod resource_demand;
+mod schedule;
 mod spending_bounds;
 pub(super) mod timing;

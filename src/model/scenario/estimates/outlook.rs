@@ -1,16 +1,17 @@
 //! Estimates, before any run, whether the cells' capacity and the money cover all that they submit.
 
 use crate::scenario::expected_merit::submitted_by;
-use crate::scenario::{Group, Pays, Scenario, Source};
-use folkmoot_base::units::CellId;
+use crate::scenario::{ChangeSet, Effect, Group, Movement, Pays, Scenario, Source};
+use folkmoot_base::units::{BodyId, CellId, ChangeId, GroupId, Ticks};
 
 /// Days in a month, as scenario files count them.
 pub(crate) const DAYS_PER_MONTH: f64 = 30.0;
 
-/// Loads and runway if everything that is submitted were approved.
+/// Loads and runway if everything that is submitted were approved, and every change began once, as early as it can.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Outlook {
-    /// Work asked of each cell / its capacity at motivation 1, from 0; above 1 its queue grows for ever.
+    /// Work asked of each cell / its capacity at motivation 1, from 0; above 1 its queue grows for ever. Where
+    /// rules change, it is that of the busiest version.
     pub loads: Vec<f64>,
     /// Months until the pledges and income of a run are spent down to the reserve; `None` where no money limits anything, or
     /// nothing costs any.
@@ -24,18 +25,92 @@ impl Scenario {
     ///
     /// A cell's load is its submitted ideas a day, times their mean cost, over day rate, members and skill.
     pub fn outlook(&self) -> Outlook {
-        let loads = (0..self.cells.len()).map(|cell| self.cell_utilisation(cell)).collect();
-        let costs = |source: &&Source| matches!(source.pays, Pays::Work(_) | Pays::AtOnce);
-        let daily: f64 = self.sources.iter().filter(costs).map(|source| self.daily_requested_cost(source)).sum();
-        let runway_months = (self.expected_funds() > 0.0 && daily > 0.0).then(|| self.spendable_funds() / daily / DAYS_PER_MONTH);
+        let starts = self.earliest_starts();
+        let loads = (0..self.cells.len()).map(|cell| self.cell_utilisation(cell, &starts)).collect();
+        let (periods, mut left) = (self.spending_periods(&starts), self.spendable_funds());
+        let runway_days = periods.iter().enumerate().find_map(|(at, &(from, daily))| {
+            let (lasts, length) = (left / daily, periods.get(at + 1).map_or(f64::INFINITY, |(until, _)| until - from));
+            left -= daily * length;
+            (daily > 0.0 && lasts <= length).then_some(from + lasts)
+        });
+        let runway_months = runway_days.filter(|_| self.expected_funds() > 0.0).map(|days| days / DAYS_PER_MONTH);
         Outlook { loads, runway_months, horizon_months: self.clock.days(self.horizon) / DAYS_PER_MONTH }
     }
 
-    fn cell_utilisation(&self, idx: usize) -> f64 {
-        let cell = &self.cells[idx];
-        let own = |source: &&Source| source.cell().map(CellId::idx) == Some(idx);
-        let asked: f64 = self.sources.iter().filter(own).map(|source| self.daily_requested_cost(source)).sum();
-        asked / (cell.day_rate * cell.skill * f64::from(self.groups[cell.group.idx()].count))
+    /// Returns the money that is asked for during a run, in major units.
+    pub(crate) fn expected_requests(&self) -> f64 {
+        let periods = self.spending_periods(&self.earliest_starts());
+        let ends = periods.iter().skip(1).map(|(from, _)| *from).chain([self.clock.days(self.horizon)]);
+        periods.iter().zip(ends).map(|((from, daily), until)| daily * (until - from)).sum()
+    }
+
+    /// Returns each day of a run on which the money asked for per day may change, with that amount; day 0 first.
+    fn spending_periods(&self, starts: &[Option<Ticks>]) -> Vec<(f64, f64)> {
+        let end = |at: usize| Some(starts[at]? + self.changes[at].lasts?);
+        let mut moments = Vec::from_iter((0..starts.len()).flat_map(|at| [starts[at], end(at)]).flatten());
+        moments.retain(|moment| *moment < self.horizon);
+        moments.push(Ticks(0));
+        moments.sort_unstable();
+        moments.dedup();
+        let daily = |now: Ticks| {
+            let is_in_force = |at: usize| starts[at].is_some_and(|start| start <= now) && end(at).is_none_or(|end| now < end);
+            let in_force = (0..starts.len()).fold(ChangeSet::default(), |set, at| set.with(ChangeId::at(at), is_in_force(at)));
+            let rules = self.rules_under(in_force);
+            let is_staffed = |body: BodyId| rules.bodies[body.idx()].groups.iter().any(|id| self.is_there(*id, starts, now));
+            let costs = |source: &&Source| {
+                matches!(source.pays, Pays::Work(_) | Pays::AtOnce) && is_staffed(source.body) && is_staffed(source.own_body)
+            };
+            rules.sources.iter().filter(costs).map(|source| rules.daily_requested_cost(source)).sum()
+        };
+        moments.into_iter().map(|now| (self.clock.days(now), daily(now))).collect()
+    }
+
+    /// Returns whether a group has come by some time, and has not been sent away by a change that is certain.
+    fn is_there(&self, group: GroupId, starts: &[Option<Ticks>], now: Ticks) -> bool {
+        let came = self.arrivals(group, starts).into_iter().map(|(at, _)| at).filter(|at| *at <= now).max();
+        let sends_away = |(at, start): (usize, &Option<Ticks>)| {
+            let mut needed = self.with_prerequisites(ChangeId::at(at)).iter().map(|change| &self.changes[change.idx()]);
+            start.is_some_and(|start| Some(start) >= came && start <= now)
+                && self.changes[at].effects.contains(&Effect::Leaves(Movement { group, count: None }))
+                && needed.all(|change| change.when.is_empty() && change.chance.is_none() && change.proposed.is_none())
+        };
+        came.is_some() && !starts.iter().enumerate().any(sends_away)
+    }
+
+    /// Returns when members come to a group within a run, and how many; those of its own `joins` aside.
+    fn arrivals(&self, id: GroupId, starts: &[Option<Ticks>]) -> Vec<(Ticks, u32)> {
+        let group = &self.groups[id.idx()];
+        let brought = self.changes.iter().zip(starts).filter_map(|(change, start)| {
+            let founds = change.effects.contains(&Effect::Joins(Movement { group: id, count: None }));
+            Some(((*start)?, self.n_brought(change, id))).filter(|(at, count)| *at < self.horizon && (founds || *count > 0))
+        });
+        (!group.membership.later).then_some((Ticks(0), group.count)).into_iter().chain(brought).collect()
+    }
+
+    /// Returns the newcomers whom a group's own `joins` is expected to bring, and the middle of the time in which they come.
+    fn expected_newcomers(&self, group: &Group, arrivals: &[(Ticks, u32)]) -> Option<(Ticks, f64)> {
+        let (rate, from) = (group.membership.joins?, arrivals.iter().map(|(at, _)| at.0).min()?);
+        let time = Ticks(self.horizon.0.saturating_sub(from));
+        Some((Ticks(from + time.0 / 2), rate.per_day() * self.clock.days(time)))
+    }
+
+    fn cell_utilisation(&self, idx: usize, starts: &[Option<Ticks>]) -> f64 {
+        let (cell, own) = (&self.cells[idx], |source: &&Source| source.cell().map(CellId::idx) == Some(idx));
+        let (group, arrivals) = (&self.groups[cell.group.idx()], self.arrivals(cell.group, starts));
+        // A cell that never forms is asked for nothing.
+        let Some(first) = arrivals.iter().map(|(at, _)| *at).min() else { return 0.0 };
+        let asked_under =
+            |rules: &Scenario| rules.sources.iter().filter(own).map(|source| rules.daily_requested_cost(source)).sum::<f64>();
+        let members = |arrivals: &[(Ticks, u32)]| arrivals.iter().map(|(_, count)| f64::from(*count)).sum::<f64>();
+        let newcomers = self.expected_newcomers(group, &arrivals).map_or(0.0, |(_, count)| count / 2.0);
+        let lent = self.groups.iter().enumerate().filter_map(|(at, lender)| {
+            let days = lender.lends.filter(|lends| lends.cell.idx() == idx)?.days.per_day();
+            self.is_there(GroupId::at(at), starts, first).then(|| days * f64::from(lender.count))
+        });
+        let own_capacity = cell.day_rate * cell.skill * (members(&arrivals) + newcomers).max(1.0);
+        let honest = self.all_versions().filter(|(_, changes, _)| changes.iter().all(|change| starts[change.idx()].is_some()));
+        let asked = honest.map(|(.., rules)| asked_under(rules)).reduce(f64::max).unwrap_or_default();
+        asked / (own_capacity + cell.day_rate * lent.sum::<f64>())
     }
 
     /// Money that a stream asks for, major units a day.
@@ -43,15 +118,29 @@ impl Scenario {
         if source.per_day > 0.0 { source.per_day * submitted_by(self, source).0 * source.cost.moments().0.max(0.0) } else { 0.0 }
     }
 
-    /// Money that a group is expected to pay in within the horizon, major units.
+    /// Money that a group is expected to pay in within the horizon, major units. Those who replace others are not counted.
     pub(crate) fn expected_contribution(&self, group: &Group) -> f64 {
         let (mean, _) = group.pledge.moments();
         let listed: f64 = group.members.iter().map(|member| member.pledge.unwrap_or(mean)).sum();
         let whole = if group.members.is_empty() { f64::from(group.count) * mean } else { listed };
-        let paid = group.tranches.map_or(1.0, |tranches| {
-            let last = self.horizon.0.saturating_sub(1) / tranches.every.ticks(self.clock).0.max(1);
-            f64::from(tranches.count.min(last + 1)) / f64::from(tranches.count.max(1))
+        let paid = |arrival: Ticks| {
+            group.tranches.map_or(1.0, |tranches| {
+                let last = self.horizon.0.saturating_sub(arrival.0 + 1) / tranches.every.ticks(self.clock).0.max(1);
+                f64::from(tranches.count.min(last + 1)) / f64::from(tranches.count.max(1))
+            })
+        };
+        if !group.membership.is_dynamic() || whole.max(mean) <= 0.0 {
+            return whole.max(0.0) * paid(Ticks(0));
+        }
+        let id = self.groups.iter().position(|other| other.name == group.name).map(GroupId::at);
+        let mut arrivals = id.map_or_else(Vec::new, |id| self.arrivals(id, &self.earliest_starts()));
+        arrivals.sort_by_key(|(at, _)| *at);
+        let mut pledges = group.members.iter().map(|member| member.pledge.unwrap_or(mean));
+        let brought = arrivals.iter().map(|&(at, count)| {
+            let listed: Vec<f64> = pledges.by_ref().take(count as usize).collect();
+            (listed.iter().sum::<f64>() + (f64::from(count) - listed.len() as f64) * mean) * paid(at)
         });
-        whole.max(0.0) * paid
+        let newcomers = self.expected_newcomers(group, &arrivals).map(|(at, count)| count * mean * paid(at));
+        brought.chain(newcomers).sum::<f64>().max(0.0)
     }
 }

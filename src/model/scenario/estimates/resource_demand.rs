@@ -6,7 +6,7 @@
 
 use crate::attack::Inflow;
 use crate::scenario::expected_merit::submitted_by;
-use crate::scenario::{Group, Length, Scenario};
+use crate::scenario::{ChangeSet, Group, Length, Scenario};
 use folkmoot_base::units::{KindId, Ticks};
 
 /// Memory that one run may be expected to take, bytes. It may take twice that, and has to stay within a gigabyte.
@@ -37,6 +37,9 @@ const BYTES_PER_PROPOSAL: f64 = 200.0;
 const BYTES_PER_OPEN_PROPOSAL: f64 = 1.5e3;
 /// A metric at a reporting date.
 const BYTES_PER_METRIC_VALUE: f64 = 20.0;
+
+/// A group, body, stream or stage, in each further version of the rules.
+const BYTES_PER_VERSIONED_PART: f64 = 600.0;
 
 /// What one run asks for, as far as it can be told before.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -82,7 +85,7 @@ impl Demand {
         let memory = [
             worlds * (of_party * parties as f64 + most_open * reading),
             worlds * (BYTES_PER_PROPOSAL * demand.proposals() + BYTES_PER_OPEN_PROPOSAL * most_open),
-            BYTES_PER_METRIC_VALUE * demand.values() as f64 + worlds * BASE_BYTES_PER_RUN,
+            BYTES_PER_METRIC_VALUE * demand.values() as f64 + worlds * (BASE_BYTES_PER_RUN + bytes_of_versions(scenario)),
         ];
         Demand { memory, ..demand }
     }
@@ -113,11 +116,21 @@ pub fn overflows(parties: u64, open: usize) -> bool {
     (BYTES_PER_OPEN_PROPOSAL + BYTES_PER_READER_SLOT * parties as f64) * open as f64 > MOST_MEMORY
 }
 
+fn bytes_of_versions(scenario: &Scenario) -> f64 {
+    let n_parts = |rules: &Scenario| {
+        rules.groups.len()
+            + rules.bodies.len()
+            + rules.sources.len()
+            + rules.kinds.iter().map(|kind| kind.route.len()).sum::<usize>()
+    };
+    BYTES_PER_VERSIONED_PART * scenario.all_versions().skip(1).map(|(.., rules)| n_parts(rules)).sum::<usize>() as f64
+}
+
 /// Pairs of a body that decides and a way to weigh its seats: each has a weight for everybody.
 fn count_weightings(scenario: &Scenario) -> f64 {
     let mut ways = Vec::new();
     for source in &scenario.sources {
-        for stage in &scenario.kinds[source.kind.idx()].route {
+        for stage in scenario.all_versions().flat_map(|(.., rules)| &rules.kinds[source.kind.idx()].route) {
             let Some(body) = stage.decider.body(source.own_body) else { continue };
             let way = (body, stage.mechanism.weighting());
             if !ways.contains(&way) {
@@ -132,20 +145,36 @@ fn proposal_streams(scenario: &Scenario) -> Vec<Stream> {
     let days = |length: Ticks| scenario.clock.days(length);
     let horizon = days(scenario.horizon);
     // As many are open at a time as come while one goes its way.
-    let way = |kind: KindId| days(scenario.longest_route(&scenario.kinds[kind.idx()]));
+    let way = |kind: KindId| {
+        days(scenario.all_versions().map(|(.., rules)| rules.longest_route(&rules.kinds[kind.idx()])).max().unwrap_or_default())
+    };
     let stream = |path: String, per_day: f64, submitted: f64, lasts: f64, kind: KindId| Stream {
         path,
         ideas: per_day * lasts.min(horizon),
         open: per_day * submitted * way(kind).min(lasts).min(horizon),
     };
-    let of_source = |source: &crate::scenario::Source| {
+    let of_source = |(at, source): (usize, &crate::scenario::Source)| {
         let of_cell = scenario.cells.iter().any(|cell| cell.name == source.name);
         let path =
             if of_cell { format!("cells.{}.work.arrivals", source.name) } else { format!("proposals.{}.arrivals", source.name) };
         let submitted = if source.per_day > 0.0 { submitted_by(scenario, source).0 } else { 0.0 };
-        stream(path, source.per_day, submitted, horizon, source.kind)
+        let first = stream(path, source.per_day, submitted, horizon, source.kind);
+        let faster = scenario.all_versions().filter(|(.., rules)| rules.sources[at].per_day > source.per_day);
+        let surges = faster.map(|(_, changes, rules)| {
+            let (more, lasts) = (rules.sources[at].per_day - source.per_day, days(longest_time_in_force(scenario, changes)));
+            let surge = stream(String::new(), more, submitted_by(rules, &rules.sources[at]).0, lasts, source.kind);
+            let mut editors = changes.iter().map(|change| &scenario.changes[change.idx()]).filter(|change| !change.is_attack);
+            let editor = editors.find(|change| change.edits.iter().any(|(path, _)| *path == first.path));
+            let path =
+                editor.map_or_else(|| first.path.clone(), |change| format!("changes.{}.set.\"{}\"", change.name, first.path));
+            Stream { path, ideas: first.ideas + surge.ideas, open: first.open + surge.open }
+        });
+        surges.fold(first.clone(), |most, other| {
+            let open = most.open.max(other.open);
+            Stream { open, ..if other.ideas > most.ideas { other } else { most } }
+        })
     };
-    let mut streams: Vec<Stream> = scenario.sources.iter().map(of_source).collect();
+    let mut streams: Vec<Stream> = scenario.sources.iter().enumerate().map(of_source).collect();
     let Some(adversary) = &scenario.organisation.adversary else { return streams };
     let kind = scenario.sources[adversary.source.idx()].kind;
     for (at, step) in adversary.plan.iter().enumerate() {
@@ -155,6 +184,15 @@ fn proposal_streams(scenario: &Scenario) -> Vec<Stream> {
         }
     }
     streams
+}
+
+/// Returns how long, at most, these changes are in force together during a run.
+fn longest_time_in_force(scenario: &Scenario, changes: ChangeSet) -> Ticks {
+    let limits = changes.iter().map(|change| &scenario.changes[change.idx()]).flat_map(|change| {
+        let lasts = change.lasts.filter(|_| change.confirm.is_none() && change.again_after.is_none());
+        [lasts, Some(Ticks(scenario.horizon.0.saturating_sub(change.at.0)))]
+    });
+    limits.flatten().min().unwrap_or(scenario.horizon)
 }
 
 /// A number as people read it, however large.

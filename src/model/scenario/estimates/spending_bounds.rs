@@ -23,7 +23,7 @@ impl Scenario {
             match step {
                 Step::Passed => _ = found.insert(before),
                 Step::Enter(id) | Step::Escalate(id) if seen.insert((id, before)) => {
-                    let approver = approver_after(&route[id.idx()], source.body, before);
+                    let approver = approver_after(&route[id.idx()], source.own_body, before);
                     let next = |ending| route::advance(route, id, ending, cost, u8::MAX);
                     open.extend(Ending::ALL.map(|ending| (next(ending), if ending == Ending::Pass { approver } else { before })));
                 }

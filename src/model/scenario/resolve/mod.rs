@@ -95,11 +95,17 @@ pub fn resolve(
     resolver.check_whole_scenario(&scenario);
     let Resolver { durations, mut problems, .. } = resolver;
     problems.extend(durations.problems(document));
-    if complete && !shared.is_edited && problems.iter().all(|problem| problem.severity == Severity::Warning) {
-        scenario.demand = Demand::from_scenario(&scenario, (results.n_series)(&scenario));
-        scenario.too_large = size_limit::too_large(document, file, &scenario).map(Box::new);
+    if complete && problems.iter().all(|problem| problem.severity == Severity::Warning) {
+        let n_series = if shared.is_edited { 0 } else { (results.n_series)(&scenario) };
+        estimate_demand(document, file, &mut scenario, n_series);
     }
     (scenario, problems)
+}
+
+/// Fills in what one run of a sound scenario asks for, and whether that is too much.
+pub fn estimate_demand(document: &Document, file: &ScenarioFile, scenario: &mut Scenario, n_series: usize) {
+    scenario.demand = Demand::from_scenario(scenario, n_series);
+    scenario.too_large = size_limit::too_large(document, file, scenario).map(Box::new);
 }
 
 impl Resolver<'_, '_> {

@@ -6,10 +6,12 @@
 
 mod frozen;
 mod order;
+mod snapshot;
 mod validation;
 
 pub use frozen::freeze;
 pub use order::{Declared, MAX_CHANGES, declared_changes};
+pub use snapshot::snapshot_text;
 
 use super::document::Document;
 use super::file::ScenarioFile;
@@ -76,10 +78,16 @@ impl VersionFiles {
                 if problems.iter().any(|problem| problem.severity == Severity::Error) {
                     return (scenario, problems);
                 }
+                if let (None, Some(problem)) = (&scenario.too_large, rules.too_large.take()) {
+                    scenario.too_large = Some(Box::new(at_change(document, &declared_changes(file), *set, *problem)));
+                }
                 rules.groups.iter_mut().for_each(|group| group.members = Vec::new());
                 versions.push((*set, rules));
             }
             scenario.set_versions(versions);
+            let (n_series, oversized_version) = ((results.n_series)(&scenario), scenario.too_large.take());
+            resolve::estimate_demand(document, file, &mut scenario, n_series);
+            scenario.too_large = oversized_version.or(scenario.too_large);
         }
         if scenario.organisation.leverage.measured {
             let mut unmoved = scenario.clone();
