@@ -8,7 +8,7 @@
 //!
 //! So every field is reset unless named, and named fields are emptied: no run sees another's data.
 
-use std::collections::VecDeque;
+use std::collections::{BinaryHeap, VecDeque};
 
 /// A collection whose room can be used again.
 pub(crate) trait ReusableBuffer: Default {
@@ -30,6 +30,12 @@ impl<T> ReusableBuffer for Vec<T> {
 }
 
 impl<T> ReusableBuffer for VecDeque<T> {
+    fn empty(&mut self) {
+        self.clear();
+    }
+}
+
+impl<T: Ord> ReusableBuffer for BinaryHeap<T> {
     fn empty(&mut self) {
         self.clear();
     }

@@ -53,6 +53,16 @@ impl Resolver<'_, '_> {
         group.or_else(cell).unwrap_or_default()
     }
 
+    /// Returns how many members a cell has when it splits, at most. One that was formed by a split may have those of any cell.
+    fn max_splitting(&self, cell: &str) -> f64 {
+        let own = |cell: &str| {
+            let (count, membership) = self.written_membership(cell);
+            self.max_arrivals(cell, count, membership, false).max(count.into())
+        };
+        let is_offshoot = self.effects().any(|(_, effect)| matches!(effect, Effect::Splits { into, .. } if into == cell));
+        if is_offshoot { self.file.cells.0.iter().map(|(name, _)| own(name)).sum() } else { own(cell) }
+    }
+
     /// Returns how many members a group has over a whole run, in all but about one run of a million.
     ///
     /// * `follows_splits`: whether those count who come from a cell that splits.
@@ -65,8 +75,7 @@ impl Resolver<'_, '_> {
         let brought = self.effects().map(|(change, effect)| match effect {
             Effect::Joins(joining) if joining.group == name => times(change) * f64::from(joining.count.unwrap_or(count)),
             Effect::Splits { cell, into } if into == name && follows_splits => {
-                let (count, membership) = self.written_membership(cell);
-                self.max_arrivals(cell, count, membership, false).max(count.into()) * if times(change) > 1.0 { 1.0 } else { 0.5 }
+                self.max_splitting(cell) * if times(change) > 1.0 { 1.0 } else { 0.5 }
             }
             _ => 0.0,
         });

@@ -4,7 +4,7 @@ use crate::scenario::document::Document;
 use crate::scenario::file::ScenarioFile;
 use crate::scenario::problem::Problem;
 use crate::scenario::resource_demand::{Demand, MOST_IDEAS, MOST_MEMORY, MOST_TICKS, MOST_VALUES, Stream, in_bytes, in_digits};
-use crate::scenario::{Group, Scenario};
+use crate::scenario::{Group, Membership, Scenario};
 
 /// The problem of a scenario that asks for more than one run may take; `None` if it does not.
 pub fn too_large(document: &Document, file: &ScenarioFile, scenario: &Scenario) -> Option<Problem> {
@@ -61,7 +61,8 @@ fn costliest_key(demand: &Demand, scenario: &Scenario) -> CostlyKey {
     // Everybody has something to keep for every open proposal: the larger of the two numbers is to blame.
     if people >= proposals && demand.parties as f64 >= demand.open() {
         let memory_bytes = people * f64::from(group.n_rows()) / demand.parties as f64;
-        let (path, count_label) = (group_count_path(scenario, group, place), format!("members in `{}`", group.name));
+        let newcomers = if group.membership.spare_rows > 0 { ", with those who may join" } else { "" };
+        let (path, count_label) = (group_count_path(scenario, group, place), format!("members in `{}`{newcomers}", group.name));
         return CostlyKey { path, count: f64::from(group.n_rows()), count_label, memory_bytes };
     }
     let stream = busiest_stream(demand);
@@ -77,7 +78,14 @@ fn busiest_stream(demand: &Demand) -> &Stream {
 /// Where the file says how many members a group has.
 fn group_count_path(scenario: &Scenario, group: &Group, place: usize) -> String {
     let of_cell = place >= scenario.groups.len() - scenario.cells.len();
-    if of_cell { format!("cells.{}.members", group.name) } else { format!("people.{}.count", group.name) }
+    let (section, count) = if of_cell { ("cells", "members") } else { ("people", "count") };
+    let key = match group.membership {
+        Membership { spare_rows, .. } if spare_rows <= group.count => count,
+        Membership { joins: Some(_), .. } => "joins",
+        Membership { turnover: Some(_), replaced_after: Some(_), .. } => "turnover",
+        Membership { .. } => count,
+    };
+    format!("{section}.{}.{key}", group.name)
 }
 
 /// Two digits, and zeros.

@@ -54,9 +54,12 @@ impl World<'_> {
             let Some(party) = self.next_newcomer(group).filter(|_| self.is_group_there(group)) else { break };
             let Some(price) = self.hire_insider(party) else { break };
             self.admit_newcomer(group);
+            // The morning's tranches have been paid in already.
+            self.funder_index(party).into_iter().for_each(|funder| self.pay_in_due_tranche(funder));
             self.events.push(Event::Recruited(party, price));
         }
         self.seat_newcomers();
+        self.update_funder_influence();
     }
 
     /// An insider moves to another row with its record.

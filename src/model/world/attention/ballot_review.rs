@@ -7,7 +7,7 @@ use crate::world::attention::readers::{Flags, Readers, StageAction};
 use crate::world::decisions::stage_state::StageState;
 use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
 use folkmoot_base::rules::Asks;
-use folkmoot_base::units::{BodyId, PartyId, Ticks};
+use folkmoot_base::units::{BodyId, GroupId, PartyId, Ticks};
 
 /// What is chosen from tonight, laid out anew every day before anybody is asked.
 #[derive(Default)]
@@ -59,7 +59,8 @@ impl World<'_> {
         let World { states, seats, parties, finished_reads, cases, removals, .. } = self;
         let Readers { marks, act, .. } = &mut states[slot.idx()].readers;
         let is_excluded = |party| cases.is_suspended(party) || body.is_some_and(|body| removals.is_removed(party, body));
-        for run in body.into_iter().flat_map(|body| seats.runs(body)) {
+        let has_seats = |group| body.is_some_and(|body| self.scenario.bodies[body.idx()].groups.contains(&GroupId::at(group)));
+        for run in body.into_iter().flat_map(|body| seats.runs(body)).filter(|run| has_seats(run.group)) {
             for p in run.parties().filter(|p| parties.active[*p]) {
                 if is_so(marks[p], act[p]) && !is_excluded(PartyId::at(p)) {
                     marks[p].set(Flags::MAY_ACT);

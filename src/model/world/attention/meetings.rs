@@ -51,7 +51,7 @@ impl<'s> World<'s> {
     /// What an attender has not read is read at the meeting, at the expense of the days that follow.
     pub(crate) fn hold_meetings(&mut self) {
         for id in (0..self.scenario.bodies.len()).map(BodyId::at) {
-            let Some((meets, subject)) = self.todays_meeting(id) else { continue };
+            let Some((meets, subject)) = self.todays_meeting(id).filter(|_| !self.is_body_absent(id)) else { continue };
             self.gather_attendees(id, meets, subject);
             let present = u32::try_from(self.agendas.roster.len()).expect("members are counted in u32");
             let still_there = self.seats.members(id).filter(|party| self.parties.active[party.idx()]).count() as u64;

@@ -58,8 +58,7 @@ impl World<'_> {
 
     /// Returns whether a stream brings nothing for now, because its proposers or its cell are yet to come or have been sent away.
     fn is_dormant(&self, source: &Source) -> bool {
-        let is_absent = |body: BodyId| self.scenario.bodies[body.idx()].groups.iter().all(|group| !self.is_group_there(*group));
-        self.evolves && (is_absent(source.body) || is_absent(source.own_body))
+        self.is_body_absent(source.body) || self.is_body_absent(source.own_body)
     }
 
     /// Returns the largest electorate that a proposal of the source can have. It lacks the proposer if every proposer must stand aside.

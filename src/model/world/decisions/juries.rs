@@ -30,6 +30,10 @@ pub(in crate::world) struct OpenCases {
 reusable!(OpenCases: jurors, fees);
 
 impl OpenCases {
+    pub fn jurors_mut(&mut self) -> impl Iterator<Item = &mut PartyId> {
+        self.jurors.iter_mut().map(|juror| &mut juror.party)
+    }
+
     /// Money that waits for cases to end.
     pub fn held(&self) -> Money {
         let staked: Money = self.jurors.iter().map(|juror| juror.stake).sum();

@@ -34,6 +34,7 @@ impl World<'_> {
         self.sentiment.forget_objections(proposal);
         let state = &mut self.states[slot.idx()];
         state.readers.marks.iter_mut().for_each(|marks| marks.clear(Flags::APPROVED | Flags::OBJECTED | Flags::SEATED));
+        state.stage_state = state.stage_state.emptied(self.seats.weights(None));
         (state.approver, state.audience, self.proposals.local[proposal.idx()]) = (None, None, true);
         self.enter_route(proposal);
     }

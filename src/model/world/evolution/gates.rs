@@ -87,7 +87,7 @@ impl World<'_> {
     fn runway_days(&self) -> Option<f64> {
         let daily =
             share_of((self.treasury.spent() + self.treasury.diverted()).major(), self.root.clock.days(self.now.since(Tick(0))))?;
-        share_of(self.treasury.at_hand().major(), daily)
+        share_of(self.treasury.at_hand().major(), daily).filter(|_| self.treasury.is_limited())
     }
 
     fn survey_holds(&mut self, id: ChangeId, survey: Survey) -> bool {

@@ -5,14 +5,15 @@
 pub(super) mod chronicle;
 pub(super) mod forecast;
 mod gates;
+mod transition;
 
 use super::World;
 use super::decisions::motions::{Motion, Stance, Subject};
 use crate::event::{Event, Outcome};
 use crate::reuse::reusable;
-use crate::scenario::{Change, ChangeSet, Effect, Pending, Scenario};
+use crate::scenario::{Change, ChangeSet, Effect};
 use folkmoot_base::dice::{Key, Purpose};
-use folkmoot_base::units::{BodyId, ChangeId, GroupId, PartyId, Tick, VersionId};
+use folkmoot_base::units::{ChangeId, GroupId, PartyId, Tick, VersionId};
 
 /// Where a change stands.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -69,17 +70,17 @@ impl<'s> World<'s> {
         matches!(self.changes.states[change.idx()].phase, Phase::Waiting(from) if from <= self.now)
     }
 
-    /// The first thing in the morning: gates are read, changes expire and begin, members come and go, and motions are brought.
+    /// The first thing in the morning: changes expire, gates are read, changes begin, members come and go, and motions are brought.
     pub(crate) fn evolve(&mut self) {
         if !self.evolves {
             return;
         }
         let (mut triggered, mut begun, mut switched) = <(ChangeSet, ChangeSet, ChangeSet)>::default();
-        for (id, change) in self.all_changes() {
-            triggered = triggered.with(id, !change.is_attack && self.is_change_waiting(id) && self.gates_hold(id));
-        }
         for (id, _) in self.all_changes() {
             switched = switched.with(id, self.expire_if_due(id));
+        }
+        for (id, change) in self.all_changes() {
+            triggered = triggered.with(id, !change.is_attack && self.is_change_waiting(id) && self.gates_hold(id));
         }
         for (id, change) in self.all_changes() {
             let phase = self.changes.states[id.idx()].phase;
@@ -217,19 +218,9 @@ impl<'s> World<'s> {
             self.parties.leads[group.parties()].fill(self.scenario.leads(GroupId::at(at)));
         }
         self.update_seats(self.now);
+        self.restart_stranded(before);
         self.retry_first_elections();
         self.sentiment.stir();
-    }
-
-    /// Open stages no longer wait for those who had a seat under these rules, and have none now.
-    fn withdraw_lost_seats(&mut self, before: &Scenario) {
-        for (at, (old, new)) in before.bodies.iter().zip(&self.scenario.bodies).enumerate() {
-            for group in old.groups.iter().filter(|group| !new.groups.contains(group)) {
-                for p in self.roster.arrived(group.idx(), &before.groups[group.idx()]) {
-                    self.withdraw_from_open_stages(PartyId::at(p), |state| state.audience == Some(BodyId::at(at)));
-                }
-            }
-        }
     }
 
     fn apply_effects(&mut self, id: ChangeId) {
@@ -244,30 +235,6 @@ impl<'s> World<'s> {
                     let lost = self.treasury.lose(share);
                     self.events.push(Event::MoneyLost(lost));
                 }
-            }
-        }
-    }
-
-    /// A change has begun or expired this morning. If it says so, the proposals whose way it alters begin again.
-    fn restart_pending(&mut self, id: ChangeId) {
-        let in_force = self.changes.in_force;
-        if self.root.changes[id.idx()].pending != Pending::Restart {
-            return;
-        }
-        let otherwise = self.root.version(self.version_with(in_force.with(id, !in_force.contains(id))));
-        for at in 0..self.open_proposals.open().len() {
-            let slot = self.open_proposals.open()[at];
-            let proposal = self.states[slot.idx()].proposal;
-            let (kind, cost) = (self.kind_of(proposal).idx(), self.proposals.cost[proposal.idx()]);
-            let differs = |route| !forecast::is_same_way([route, &self.scenario.kinds[kind].route], cost);
-            let is_decided =
-                self.proposals.outcome[proposal.idx()].is_some() || self.open_proposals.accepted().contains(&proposal);
-            if self.states[slot.idx()].is_admitted
-                && !is_decided
-                && differs(&otherwise.kinds[kind].route)
-                && differs(self.route_of(proposal))
-            {
-                self.restart_proposal(slot);
             }
         }
     }

@@ -53,7 +53,7 @@ fn draw_delegates(
     stream: impl Fn(Purpose) -> Stream,
 ) {
     let Some((share, whom)) = trust else {
-        delegates.extend((0..group.count).map(|_| None));
+        delegates.extend(group.parties().map(|_| None));
         return;
     };
     let (mut whether, mut which) = (stream(Purpose::Trusts), stream(Purpose::Trusted));

@@ -110,14 +110,14 @@ impl<'s> World<'s> {
     pub(crate) fn seat_winners(&mut self, body: BodyId, votes: &[u64]) {
         let elected = self.scenario.bodies[body.idx()].elected.as_ref().expect("only elected bodies elect");
         let (lot, n_open, now) = (self.election_lots(body), self.n_open_offices(body), self.now);
+        // A body whose members or electors have not come yet holds its first election when they have.
+        let is_premature = self.evolves && (self.is_deserted(body) || self.is_deserted(elected.by));
         let World {
             elected_seats: ElectedSeats { offices, consecutive_terms, is_barred, winning_seats, .. }, seats, events, ..
         } = self;
         let (offices, served) = (&mut offices[body.idx()], &mut consecutive_terms[body.idx()]);
         election::elect_with_lots(votes, |seat| lot(seats.chair(body, seat)).0, n_open, winning_seats);
         let mut is_regular = false;
-        // A body whose members or electors have not come yet holds its first election when they have.
-        let is_premature = self.evolves && winning_seats.is_empty();
         offices
             .iter_mut()
             .filter(|office| is_premature && office.term_ends.is_none())
@@ -148,6 +148,11 @@ impl<'s> World<'s> {
         }
         is_barred[body.idx()].fill(false);
         self.update_seats(now);
+    }
+
+    /// Returns whether nobody is there who could hold a seat in a body today.
+    fn is_deserted(&self, body: BodyId) -> bool {
+        !self.seats.chairs(body).any(|party| self.parties.active[party.idx()] && self.is_seat_granted(party, body, self.now))
     }
 
     /// Marks the seats of a body that are held by election or ex officio; all, if it has no elections. The seat of a member who has

@@ -70,35 +70,31 @@ impl Exits {
 impl World<'_> {
     /// Pays in the tranches that are due. Funders below their renewal threshold keep theirs, and so does whoever is on its way out.
     pub(crate) fn pay_in_due_tranches(&mut self) {
-        let scenario = self.scenario;
-        // The number of the instalment that is due this morning from a member who joined then, and how many there are.
-        let now = self.now;
-        let instalment = |group: &Group, joined: Tick| {
-            let (count, every) =
-                group.tranches.map_or((1, 1), |tranches| (tranches.count, tranches.every.ticks(scenario.clock).0));
-            let age = now.since(joined).0;
-            (age.is_multiple_of(every) && age / every < count).then_some((age / every, count))
-        };
-        if !self.roster.has_late_funders() && scenario.groups.iter().all(|group| instalment(group, Tick(0)).is_none()) {
+        if self.roster.has_late_funders() || self.scenario.groups.iter().any(|group| self.due_tranche(group, Tick(0)).is_some()) {
+            (0..self.treasury.funders().len()).for_each(|funder| self.pay_in_due_tranche(funder));
+        }
+    }
+
+    /// The funder in this row pays in its tranche, if one is due.
+    pub(in crate::world) fn pay_in_due_tranche(&mut self, at: usize) {
+        let funder = self.treasury.funders()[at];
+        let (p, joined) = (funder.party.idx(), self.joined_at(funder.party));
+        let group = &self.scenario.groups[self.parties.group[p].idx()];
+        let Some((number, count)) = self.due_tranche(group, joined).filter(|_| self.parties.active[p]) else { return };
+        if number > 0 && (self.parties.on_notice[p] || self.satisfaction_terms(funder.party).level() < group.renewal) {
+            self.events.push(Event::Skipped(funder.party));
             return;
         }
-        for at in 0..self.treasury.funders().len() {
-            let funder = self.treasury.funders()[at];
-            let group = &scenario.groups[self.parties.group[funder.party.idx()].idx()];
-            let Some((number, count)) =
-                instalment(group, self.joined_at(funder.party)).filter(|_| self.parties.active[funder.party.idx()])
-            else {
-                continue;
-            };
-            let is_leaving = self.parties.on_notice[funder.party.idx()];
-            if number > 0 && (is_leaving || self.satisfaction_terms(funder.party).level() < group.renewal) {
-                self.events.push(Event::Skipped(funder.party));
-                continue;
-            }
-            let share = Money(funder.pledged.0 / u64::from(count));
-            let dust = Money(funder.pledged.0 % u64::from(count));
-            self.treasury.pay_in(at, if number == 0 { share + dust } else { share });
-        }
+        let share = Money(funder.pledged.0 / u64::from(count));
+        let dust = Money(funder.pledged.0 % u64::from(count));
+        self.treasury.pay_in(at, if number == 0 { share + dust } else { share });
+    }
+
+    /// Returns the number of the tranche that is due this morning from a member who joined then, and how many there are.
+    fn due_tranche(&self, group: &Group, joined: Tick) -> Option<(u32, u32)> {
+        let (count, every) = group.tranches.map_or((1, 1), |tranches| (tranches.count, tranches.every.ticks(self.root.clock).0));
+        let age = self.now.since(joined).0;
+        (age.is_multiple_of(every) && age / every < count).then_some((age / every, count))
     }
 
     /// The funder's row of a party.
@@ -153,7 +149,7 @@ impl World<'_> {
                 party,
                 leaves,
                 reason,
-                bound: self.exits.fork_closes_at.is_some(),
+                bound: alone.is_none() && self.exits.fork_closes_at.is_some(),
                 set_aside: None,
                 version: self.version,
             });
@@ -299,9 +295,9 @@ impl World<'_> {
 
     /// Whether anything happened since parties last thought about leaving, and they may act on it today.
     pub(crate) fn should_consider_exits(&mut self) -> bool {
-        let right = &self.scenario.organisation.exit;
+        let is_retractable = |notice: &ExitNotice| self.root.version(notice.version).organisation.exit.notice.retractable;
         let asks = !self.sentiment.is_calm()
-            && (right.takes_notice(self.now) || (right.notice.retractable || self.evolves) && !self.exits.notices.is_empty());
+            && (self.scenario.organisation.exit.takes_notice(self.now) || self.exits.notices.iter().any(is_retractable));
         if asks {
             self.sentiment.calm_down();
         }
@@ -313,20 +309,25 @@ impl World<'_> {
         self.open_proposals.open().iter().any(|slot| self.states[slot.idx()].readers.has(party, Flags::APPROVED))
     }
 
-    /// Once more money wants to leave than it takes, all who gave notice leave together, and whoever joins them in time.
+    /// Once more money wants to leave than it takes, all who gave notice leave together, and whoever joins them in time. Notices
+    /// given under a right without a fork have no part in it.
     pub(crate) fn open_fork(&mut self) {
-        let Some(fork) = self.scenario.organisation.exit.fork.filter(|_| self.exits.fork_closes_at.is_none()) else { return };
+        let root = self.root;
+        let fork_of = |notice: &ExitNotice| root.version(notice.version).organisation.exit.fork.filter(|_| !notice.bound);
+        let fork = self.scenario.organisation.exit.fork.or_else(|| self.exits.notices.iter().find_map(fork_of));
+        let Some(fork) = fork.filter(|_| self.exits.fork_closes_at.is_none()) else { return };
+        let waits = |notice: &ExitNotice| fork_of(notice).is_some();
         let there = self.treasury.funders().iter().filter(|funder| self.parties.active[funder.party.idx()]);
         let all: Money = there.map(|funder| funder.paid_in).sum();
         let going: Money =
-            self.exits.notices.iter().filter(|notice| !notice.bound).map(|notice| self.paid_in_by(notice.party)).sum();
+            self.exits.notices.iter().filter(|notice| waits(notice)).map(|notice| self.paid_in_by(notice.party)).sum();
         if (Fork { adjusted_supply: all.0.into(), in_escrow: going.0.into(), threshold_bps: fork.above.floor_of(10_000) })
             .executable()
         {
             let closes = self.now + fork.window;
             self.exits.fork_closes_at = Some(closes);
             self.exits.earliest_expiry = self.exits.earliest_expiry.min(closes);
-            for notice in self.exits.notices.iter_mut().filter(|notice| !notice.bound) {
+            for notice in self.exits.notices.iter_mut().filter(|notice| waits(notice)) {
                 (notice.leaves, notice.bound) = (closes, true);
             }
         }

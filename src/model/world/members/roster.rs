@@ -9,6 +9,8 @@ use crate::world::World;
 use folkmoot_base::dice::{Key, Purpose};
 use folkmoot_base::math;
 use folkmoot_base::units::{BodyId, CellId, GroupId, Money, PartyId, Tick, Ticks};
+use std::cmp::Reverse;
+use std::collections::BinaryHeap;
 use std::ops::Range;
 
 /// Who has come to a group so far.
@@ -38,8 +40,7 @@ pub(in crate::world) struct Roster {
     rolls: Vec<GroupRoll>,
     /// By party.
     joined_at: Vec<Tick>,
-    /// The next is the last.
-    calendar: Vec<(Tick, Due)>,
+    calendar: BinaryHeap<Reverse<(Tick, Due)>>,
     /// By cell, person-days lent to it per day.
     lent_days: Vec<f64>,
     n_rows_unused: usize,
@@ -72,8 +73,12 @@ impl Roster {
     }
 
     fn schedule(&mut self, at: Tick, due: Due) {
-        let place = self.calendar.partition_point(|entry| *entry > (at, due));
-        self.calendar.insert(place, (at, due));
+        self.calendar.push(Reverse((at, due)));
+    }
+
+    fn take_due(&mut self, now: Tick) -> Option<Due> {
+        self.calendar.peek().filter(|Reverse((at, _))| *at <= now)?;
+        self.calendar.pop().map(|Reverse((_, due))| due)
     }
 }
 
@@ -91,6 +96,12 @@ impl World<'_> {
     /// Returns whether a group has formed, and has not been sent away as a whole.
     pub(in crate::world) fn is_group_there(&self, group: GroupId) -> bool {
         self.roster.rolls.get(group.idx()).is_none_or(|roll| roll.is_there)
+    }
+
+    /// Returns whether all the groups of a body are yet to come, or have been sent away.
+    pub(in crate::world) fn is_body_absent(&self, body: BodyId) -> bool {
+        let body = &self.scenario.bodies[body.idx()];
+        !body.groups_in_any_version.is_empty() && body.groups.iter().all(|group| !self.is_group_there(*group))
     }
 
     /// Before the first tick.
@@ -116,7 +127,7 @@ impl World<'_> {
 
     /// The morning: members leave by turnover, newcomers arrive, and waiting times end.
     pub(in crate::world) fn update_roster(&mut self) {
-        while let Some((_, due)) = self.roster.calendar.pop_if(|(at, _)| *at <= self.now) {
+        while let Some(due) = self.roster.take_due(self.now) {
             match due {
                 // Whoever works for the adversary stays where the money is.
                 Due::Departure(party) if self.parties.active[party.idx()] && !self.parties.bought[party.idx()] => {
@@ -157,6 +168,9 @@ impl World<'_> {
         let party = self.occupy_row(id, self.now)?;
         let (p, group) = (party.idx(), &self.root.groups[id.idx()]);
         self.parties.satisfaction[p] = self.sentiment.trust()[id.idx()];
+        if let Some(rule) = self.root.organisation.reputation {
+            self.parties.reputation[p] = rule.start;
+        }
         self.add_to_token_supply(self.parties.tokens[p]);
         if self.parties.pledge[p] > Money(0) {
             self.treasury.add_funder(party, self.parties.pledge[p], group.earmark);
@@ -246,6 +260,7 @@ impl World<'_> {
         self.ideal_points.swap(from, to);
         self.reading_queue.set_rate(to, self.reading_queue.rate_of(from));
         self.cases.transfer(from, to);
+        self.stakes.transfer(from, to);
         self.transfer_notice(from, to);
         self.transfer_proposals(from, to);
         self.transfer_insider(from, to);

@@ -26,10 +26,11 @@ impl World<'_> {
         !self.evolves || rules.groups.contains(&self.parties.group[party.idx()]) && self.seated_from(party, body) <= morning
     }
 
-    /// Returns the morning on which a party's waiting time for a body is over. Those who were there on the first day do not wait.
+    /// Returns the morning on which a party's waiting time for a body is over. Founding members do not wait.
     pub(super) fn seated_from(&self, party: PartyId, body: BodyId) -> Tick {
-        let joined = self.joined_at(party);
-        if joined == Tick(0) { joined } else { joined + self.scenario.bodies[body.idx()].votes_after }
+        let group = &self.root.groups[self.parties.group[party.idx()].idx()];
+        let is_founder = !group.membership.later && group.place_of(party) < group.count;
+        if is_founder { Tick(0) } else { self.joined_at(party) + self.scenario.bodies[body.idx()].votes_after }
     }
 
     fn mark_seats_not_granted(&mut self, body: BodyId, morning: Tick) {

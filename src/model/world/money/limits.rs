@@ -24,8 +24,7 @@ impl World<'_> {
     /// Fills the wallets at the start, and tops them up when that is due.
     pub(crate) fn top_up_wallets(&mut self) {
         for (at, body) in self.scenario.bodies.iter().enumerate() {
-            let is_due = body.wallet.is_some_and(|wallet| wallet.every.map_or(self.now.0 == 0, |every| self.is_due(every)));
-            if is_due && self.scenario.cells.iter().zip(&self.teams).all(|(cell, team)| cell.body.idx() != at || team.is_open) {
+            if body.wallet.is_some_and(|wallet| wallet.every.map_or(self.now.0 == 0, |every| self.is_due(every))) {
                 self.top_up_wallet(BodyId::at(at));
             }
         }
@@ -40,7 +39,9 @@ impl World<'_> {
 
     pub(super) fn fill_wallet(&mut self, body: BodyId, amount: Money) {
         let cell = self.scenario.cells.iter().position(|cell| cell.body == body).map(CellId::at);
-        self.treasury.fill_wallet(body, cell, amount);
+        if cell.is_none_or(|cell| self.teams[cell.idx()].is_open) {
+            self.treasury.fill_wallet(body, cell, amount);
+        }
     }
 
     /// Returns the free money that can be spent, with or without the reserve.

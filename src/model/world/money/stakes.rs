@@ -50,6 +50,12 @@ pub(in crate::world) struct Stakes {
 }
 
 impl Stakes {
+    /// A member moves to another row with what it has staked.
+    pub(in crate::world) fn transfer(&mut self, from: PartyId, to: PartyId) {
+        let stakers = self.held.iter_mut().map(|stake| &mut stake.party).chain(self.jury_cases.jurors_mut());
+        stakers.filter(|party| **party == from).for_each(|party| *party = to);
+    }
+
     /// Nothing is staked yet.
     pub(in crate::world) fn restart(&mut self, purses: &[Money]) {
         *self = Stakes {

@@ -61,8 +61,10 @@ impl World<'_> {
 fn mean_stake(scenario: &Scenario) -> f64 {
     let (mut total, mut members) = (0.0, 0.0);
     for group in scenario.constituents.iter().map(|id| &scenario.groups[id.idx()]) {
-        total += group.stake * f64::from(group.count);
-        members += f64::from(group.count);
+        // A group that only newcomers will fill counts as one member.
+        let count = f64::from(group.count.max(1));
+        total += group.stake * count;
+        members += count;
     }
     if members > 0.0 { total / members } else { 0.0 }
 }
