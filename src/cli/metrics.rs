@@ -16,7 +16,8 @@ Examples:
 
 `better` gives the preferred direction; `-` marks a descriptive metric, which has none.
 `when`: `run` metrics have one value per run, `run and series` metrics also have one at each reporting date.
-An id with `<group>` or `<kind>` becomes one column for each group or kind of decision in a scenario.";
+An id with `<group>`, `<kind>` or `<change>` becomes one column for each group, kind of decision or change.
+The metrics from `amendments` on are columns only of scenarios in which rules or members change.";
 
 /// List the metrics with their units, preferred directions and definitions
 #[derive(clap::Args)]
@@ -36,7 +37,10 @@ pub struct Args {
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let entries: Vec<Entry> = match &args.scenario {
         Some(path) => Columns::of(&super::scenario::load(path, &[])?).all().map(column_entry).collect(),
-        None => metrics::all().map(metric_entry).chain(metrics::families().map(metric_entry)).collect(),
+        None => {
+            let always = metrics::all().map(metric_entry).chain(metrics::families().map(metric_entry));
+            always.chain(metrics::optional().map(metric_entry)).chain(metrics::optional_families().map(metric_entry)).collect()
+        }
     };
     let objects = entries.iter().map(|entry| FIELD_NAMES.into_iter().zip(entry.clone()).collect::<Value>());
     // Sources are for programs: a table has no room for them.

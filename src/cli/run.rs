@@ -34,10 +34,13 @@ if the outcome would have been different without them.
 If the scenario names the rule that its question is about, as in
 `without = \"decisions.operational.route.review\"`, each run is repeated without that rule, using
 the same random numbers. The summary then starts with the rule's effect, and without.csv lists the
-differences by metric.
+differences by metric. If `without` names only changes, as in `without = \"changes.need_shifts\"`,
+the summary and recovery.csv also give the time to recover from them.
 
 With --json: {scenario, seed, replicates, model_version, runs_failed, stands_out,
   stages: [{the columns of stages.csv}],
+  timeline: [{change, share_of_runs, median_day, day_range}] if there are changes,
+  recovery: [{the columns of recovery.csv}] if `without` names only changes,
   metrics: {id: {n, mean, sd, low, high, method}}}, or {error: {place, found, expected, hint}}.";
 
 /// Run a scenario many times and summarise the results

@@ -31,7 +31,8 @@ pub fn compared_metrics(variants: &[Alternative], named: &[String]) -> Result<Ve
     let columns: Vec<Columns> = variants.iter().map(|variant| Columns::of(&variant.scenario)).collect();
     if named.is_empty() {
         let waits = waits_by_kind(&Vec::from_iter(variants.iter().map(|variant| &variant.scenario)));
-        let plain = columns[0].all().filter(|column| column.is_plain()).map(|column| column.id.clone());
+        let is_shared = |column: &&Column| columns.iter().all(|others| others.all().any(|other| other.id == column.id));
+        let plain = columns[0].all().filter(|column| column.is_plain()).filter(is_shared).map(|column| column.id.clone());
         return Ok(plain.chain(waits.into_iter().map(|(_, id)| id)).collect());
     }
     for id in named {

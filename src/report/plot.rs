@@ -6,6 +6,8 @@ use crate::error::Error;
 use crate::export::survey::{Front, Lever, Response, SAMPLED, Survey, Trend, shown_settings};
 use crate::export::{Drawing, Head};
 use crate::folder::Kind;
+use crate::metrics::{BEGAN_DAY_OF, Milestone};
+use crate::stats::quantile;
 use crate::tables::{Column, Levels, Question, Settings, Standing, Tables, answer, course, scale, standings};
 use serde::Serialize;
 use std::path::Path;
@@ -83,6 +85,7 @@ pub fn plot_data(
     let mut responses: Vec<Response> =
         all.iter().zip(&values).map(|(metric, values)| metric_response(tables, settings, *metric, values)).collect();
     let courses = tables.over_time(settings, &all)?.unwrap_or_default();
+    let timelines = if courses.is_empty() { Vec::new() } else { timelines(tables, settings)? };
     responses.iter_mut().zip(courses).for_each(|(response, courses)| response.courses = courses);
     let front = pair.filter(|_| settings.len() <= SAMPLED).map(|pair| {
         let places = pair.map(|(metric, _)| all.iter().position(|known| *known == metric).unwrap_or(0));
@@ -107,7 +110,33 @@ pub fn plot_data(
         settings: shown_settings(&settings.cells),
         metrics: responses,
         front,
+        timelines,
     })
+}
+
+/// Reads, for each setting, when its changes began.
+fn timelines(tables: &Tables, settings: &Settings) -> Result<Vec<Vec<Milestone>>, Error> {
+    let change = |metric: usize| Some((metric, tables.metrics[metric].id.strip_prefix(BEGAN_DAY_OF)?));
+    let (metrics, names): (Vec<usize>, Vec<&str>) = (0..tables.metrics.len()).filter_map(change).unzip();
+    let values = if metrics.is_empty() { Vec::new() } else { tables.values(&metrics)? };
+    let of_setting = |setting: usize| {
+        let rows: Vec<usize> = settings.points(setting).flat_map(|(_, point)| tables.rows_of(point)).collect();
+        let milestone = |(name, values): (&&str, &Vec<Option<f64>>)| {
+            let mut days: Vec<f64> = rows.iter().filter_map(|row| values[*row]).collect();
+            days.sort_by(f64::total_cmp);
+            Milestone {
+                change: tables.about.names.get(*name).cloned().unwrap_or_else(|| name.replace('_', " ")),
+                share_of_runs: days.len() as f64 / rows.len().max(1) as f64,
+                median_day: quantile(&days, 0.5),
+                day_range: quantile(&days, 0.05).zip(quantile(&days, 0.95)).map(Into::into),
+            }
+        };
+        let mut timeline: Vec<Milestone> =
+            names.iter().zip(&values).map(milestone).filter(|one| one.median_day.is_some()).collect();
+        timeline.sort_by(|one, other| one.median_day.unwrap_or(0.0).total_cmp(&other.median_day.unwrap_or(0.0)));
+        timeline
+    };
+    Ok((0..settings.len()).map(of_setting).collect())
 }
 
 fn metric_response(tables: &Tables, settings: &Settings, metric: usize, values: &[Option<f64>]) -> Response {

@@ -1,8 +1,8 @@
 //! The report of `folkmoot run`.
 
 use super::{json, stage_highlights::highlights};
-use crate::experiment::RunResults;
-use crate::metrics::StageTotals;
+use crate::experiment::{Recovery, RunResults};
+use crate::metrics::{Milestone, StageTotals, timeline};
 use crate::runs::MODEL_VERSION;
 use crate::scenario::Scenario;
 use crate::stats::Summary;
@@ -29,6 +29,12 @@ pub struct RunReport<'a> {
     pub stands_out: Option<String>,
     /// The number of runs that failed and are not counted.
     pub runs_failed: u64,
+    /// The changes that are not switched off, in the order in which they typically begin. Not serialised if empty.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub timeline: Vec<Milestone>,
+    /// The recovery from the changes that `without` names. Not serialised if empty.
+    #[serde(skip_serializing_if = "<[Recovery]>::is_empty")]
+    pub recovery: &'a [Recovery],
     /// The complete results. Not serialised.
     #[serde(skip)]
     pub results: &'a RunResults,
@@ -37,6 +43,10 @@ pub struct RunReport<'a> {
 impl<'a> RunReport<'a> {
     /// Reports the results that [`conduct`](crate::experiment::conduct) returned for a scenario.
     pub fn new(scenario: &'a Scenario, results: &'a RunResults) -> Self {
+        let first_days = |id: &str| {
+            let days = results.findings.iter().find(|finding| finding.metric.id == id)?.summary?;
+            Some((days.n, [days.q05, days.q50, days.q95]))
+        };
         RunReport {
             scenario: &scenario.name,
             seed: scenario.seed,
@@ -46,6 +56,8 @@ impl<'a> RunReport<'a> {
             stages: &results.stages,
             stands_out: highlights(scenario, &results.stages),
             runs_failed: results.runs.failed(),
+            timeline: timeline(scenario, results.runs.ok, first_days),
+            recovery: &results.recovery,
             results,
         }
     }

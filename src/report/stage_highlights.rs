@@ -58,17 +58,20 @@ pub fn describe_next(scenario: &Scenario, totals: &StageTotals, next: Next) -> S
         Next::Continue => "sent on without approval".to_owned(),
         Next::Revise { .. } => "sent back for revision, or eventually withdrawn".to_owned(),
         Next::Escalate(id) => {
-            let kind = scenario.kinds.iter().find(|kind| kind.name == totals.kind).expect("totals are of this scenario");
+            let mut kinds = scenario.all_versions().flat_map(|(.., rules)| &rules.kinds).filter(|kind| kind.name == totals.kind);
+            let kind = kinds.find(|kind| kind.route.iter().any(|stage| stage.name == totals.stage));
+            let kind = kind.expect("totals are of this scenario");
             format!("referred to the {} stage", scenario.called(&kind.route[id.idx()].name))
         }
     }
 }
 
+/// Pairs the totals with their stages, each as the first version of the rules with that stage has it.
 pub fn stages_with_totals<'a>(
     scenario: &'a Scenario,
     stages: &'a [StageTotals],
 ) -> impl Iterator<Item = (&'a Stage, &'a StageTotals)> {
-    scenario.kinds.iter().flat_map(|kind| &kind.route).zip(stages)
+    scenario.all_stages().into_iter().map(|(_, stage)| stage).zip(stages)
 }
 
 /// Returns the remark on a stage, with the number of proposals that it concerns.
@@ -111,7 +114,7 @@ fn main_obstacle(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Op
     let meetings = format!("{} meetings missed {of_meetings}", fmt_part_of(counts.meetings_inquorate, counts.meetings));
     let is_inquorate = is_notable(counts.meetings_inquorate, counts.meetings);
     let why = if is_inquorate { format!("{meetings}, and ") } else { String::new() };
-    let patience = stage.lapses_after.map_or_else(String::new, |time| length(scenario.clock, time));
+    let patience = stage.lapses_after.map_or_else(|| "their time ran out".to_owned(), |time| length(scenario.clock, time));
     let (others, sent) = (lapsed - missed_quorum - expired, came_in + queued);
     let when_stopped = describe_next(scenario, totals, stage.on_block);
     let too_narrow = "had more for than against, but not the required majority";

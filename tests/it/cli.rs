@@ -645,7 +645,8 @@ fn every_metric_is_listed_and_has_its_column() {
     };
     let families = metrics::families().map(|family| family.id.to_owned());
     let all: Vec<String> = metrics::all().map(|metric| metric.id.to_owned()).chain(families).collect();
-    assert_eq!(listed(&["metrics", "--json"]), all);
+    let optional = metrics::optional().map(|metric| metric.id).chain(metrics::optional_families().map(|family| family.id));
+    assert_eq!(listed(&["metrics", "--json"]), [all, optional.map(str::to_owned).collect()].concat());
     let ids = listed(&["metrics", "small.toml", "--json"]);
     assert_eq!(ids, columns(&place).all().map(|column| column.id.clone()).collect::<Vec<String>>());
     place.folkmoot(&["run", "small.toml"]);

@@ -110,7 +110,8 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     result_folders::report_set_aside(&withdraw(&args.out, &print::PRINTED_FILES)?);
     output.deliver(&args.out, &file)?;
     // Tables for researchers take as many sheets as they need.
-    print::print(&browsers, &file, if options.for_researchers { usize::MAX } else { 1 + usize::from(page.power.is_some()) })?;
+    let n_sheets = 1 + usize::from(page.power.is_some() || !page.timeline.is_empty());
+    print::print(&browsers, &file, if options.for_researchers { usize::MAX } else { n_sheets })?;
     if args.quick {
         messages::say("omit --quick to see which assumptions would change the recommendation");
     }

@@ -3,4 +3,5 @@
 pub(super) mod rule_effect;
 pub(super) mod run_text;
 pub(super) mod stage_table;
+pub(super) mod timeline_text;
 pub(super) mod trace_text;

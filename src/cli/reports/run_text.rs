@@ -1,5 +1,6 @@
 //! Text output of `run` and `replay`: the metrics, grouped by the question that they answer.
 
+use super::timeline_text::{render_recovery, render_timeline};
 use crate::cli::number_format::{aligned_table, count, in_currency, is_percent, unit_suffix, value, with_unit};
 use crate::cli::rule_effect::describe_rule_effect;
 use crate::cli::stage_table;
@@ -50,6 +51,8 @@ pub fn render(report: &RunReport, scenario: &Scenario, again: &str, all: bool) -
     let shown = plain.clone().filter(|finding| all || first(&finding.metric));
     let rows = shown.clone().map(|finding| (finding.metric.topic, metric_row(finding, finished, &scenario.currency)));
     text += &group_by_question(rows.collect());
+    text += &render_timeline(scenario, report);
+    text += &render_recovery(scenario, report.recovery);
     text += &stage_table::render(scenario, report);
     text += "\n";
     if !all {

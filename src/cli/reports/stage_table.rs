@@ -38,6 +38,9 @@ pub fn render(scenario: &Scenario, report: &RunReport) -> String {
         let when = "if a stage can end before everybody has responded, or if it compares proposals";
         notes.insert(1, format!("Who was decisive is {NOT_MEASURABLE_LABEL} {when}."));
     }
+    if scenario.changes.iter().any(|change| !change.never && !change.edits.is_empty()) {
+        notes.push("A stage is counted by its name, over all versions of the rules.".to_owned());
+    }
     format!("\nWhat did each rule do?\n{}\n{}{}", wrapped(sentences, "  "), aligned_table(rows), wrapped(&notes.join(" "), "  "))
 }
 
@@ -63,7 +66,7 @@ fn stage_row(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Vec<St
         mean => format::fixed(mean, 1),
     };
     // That a body of one group turns its own decisions is no news.
-    let is_mixed = deciding_body(scenario, stage).is_some_and(|body| body.groups.len() > 1);
+    let is_mixed = deciding_body(scenario, stage).is_some_and(|body| body.groups_in_any_version.len() > 1);
     let group = totals.top_group.as_ref().filter(|_| is_mixed).map(|name| scenario.called(name)).zip(totals.turned_by_top_group);
     let turned = match group.or(totals.turned_by_one.filter(|_| counts.ended() > 0).map(|n| ("some member".to_owned(), n))) {
         None if counts.ended() > 0 && stage.mechanism.asks() != Asks::Nothing => NOT_MEASURABLE_LABEL.to_owned(),

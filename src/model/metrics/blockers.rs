@@ -3,7 +3,7 @@
 //! A group may object, vote no or stay away, in each stage anew; everybody else takes part and wants the proposal. Where others
 //! judge objections, an objection by will alone does not stand.
 
-use crate::scenario::Scenario;
+use crate::scenario::{Scenario, Source};
 use crate::world::World;
 use folkmoot_base::rules::route::{Judge, advance, begin};
 use folkmoot_base::rules::{Asks, Count, Ending, Facts, GroupFacts, Route, Side, Stage, Step};
@@ -24,7 +24,8 @@ struct RouteBlockCheck<'w> {
 pub fn count(scenario: &Scenario, world: &World) -> Option<usize> {
     let n_groups = scenario.groups.len();
     let mut walks: Vec<RouteBlockCheck> = Vec::new();
-    for (at, source) in scenario.sources.iter().enumerate().filter(|(_, source)| source.cell().is_some()) {
+    let is_open = |source: &Source| source.cell().is_some_and(|cell| world.teams()[cell.idx()].is_open);
+    for (at, source) in scenario.sources.iter().enumerate().filter(|(_, source)| is_open(source)) {
         let route = &scenario.kinds[source.kind.idx()].route;
         let bounds = route.iter().flat_map(|stage| [stage.guard.cost_above, stage.guard.cost_at_most]).flatten();
         // Between them these pass through every way of the route.

@@ -1,12 +1,12 @@
-//! Metrics with one column per group or per kind of decision, and the columns of one scenario.
+//! Metrics with one column per group, kind of decision or change, and the columns of one scenario.
 //!
 //! ```text
-//!   plain metrics, in their order | first family: one column per group | second family ... | families by kind ...
+//!   plain metrics, in their order | first family: one column per group | second family ... | families by kind ... | metrics of change
 //! ```
 //!
-//! Which columns there are depends on the scenario's names alone, so that every table of a result folder has the same.
+//! Which columns there are depends on the scenario's names and keys alone, so that every table of a result folder has the same.
 
-use super::{Better, Metric, Record, Topic, Unit, all, families};
+use super::{Better, Metric, Record, Topic, Unit, all, evolution, families};
 use crate::scenario::Scenario;
 use folkmoot_base::text::snake_case;
 use std::sync::Arc;
@@ -18,6 +18,8 @@ pub enum Over {
     Group,
     /// Kinds of decision, in the order of the scenario.
     Kind,
+    /// Changes, in the order of the scenario, without the adversary's.
+    Change,
 }
 
 impl Over {
@@ -26,27 +28,30 @@ impl Over {
         match self {
             Over::Group => "<group>",
             Over::Kind => "<kind>",
+            Over::Change => "<change>",
         }
     }
 }
 
-/// A metric that is measured for each group or kind: its id ends in their placeholder, its name and definition have it too.
+/// A metric that is measured for each group, kind or change: its id ends in their placeholder, its name and definition have it too.
 pub type Family = Metric<fn(&Record, usize) -> Option<f64>>;
 
 impl Family {
     /// What there is a column for.
     pub fn over(&self) -> Over {
-        if self.id.ends_with(Over::Group.placeholder()) { Over::Group } else { Over::Kind }
+        [Over::Group, Over::Change].into_iter().find(|over| self.id.ends_with(over.placeholder())).unwrap_or(Over::Kind)
     }
 
     pub(super) fn column_id(&self, name: &str) -> String {
         self.id.replace(self.over().placeholder(), &snake_case(name))
     }
 
-    fn group_or_kind_names<'s>(&self, scenario: &'s Scenario) -> Vec<&'s str> {
+    /// Returns the number and name of each group, kind or change that has a column.
+    fn members<'s>(&self, scenario: &'s Scenario) -> Vec<(usize, &'s str)> {
         match self.over() {
-            Over::Group => scenario.groups.iter().map(|group| group.name.as_str()).collect(),
-            Over::Kind => scenario.kinds.iter().map(|kind| kind.name.as_str()).collect(),
+            Over::Group => scenario.groups.iter().map(|group| group.name.as_str()).enumerate().collect(),
+            Over::Kind => scenario.kinds.iter().map(|kind| kind.name.as_str()).enumerate().collect(),
+            Over::Change => evolution::own_changes(scenario).map(|(at, change)| (at, change.name.as_str())).collect(),
         }
     }
 }
@@ -142,21 +147,23 @@ fn without_negative_zero(value: f64) -> f64 {
 pub struct Columns(Arc<[Column]>);
 
 impl Columns {
-    /// Every metric, then every family's columns.
+    /// Every metric, then every family's columns, then the metrics of change that the scenario has.
     pub fn of(scenario: &Scenario) -> Columns {
         let mut columns: Vec<Column> = all().map(Column::for_metric).collect();
-        for family in families() {
-            let names = family.group_or_kind_names(scenario);
-            columns.extend(names.iter().enumerate().map(|(row, name)| Column::for_family_member(family, row, name)));
-        }
+        let of_family = |family: &'static Family| {
+            family.members(scenario).into_iter().map(move |(row, name)| Column::for_family_member(family, row, name))
+        };
+        columns.extend(families().flat_map(of_family));
+        columns.extend(used(evolution::METRICS, scenario).map(Column::for_metric));
+        columns.extend(used(evolution::FAMILIES, scenario).flat_map(of_family));
         Columns(columns.into())
     }
 
     /// How many have a series, without making any.
     pub(crate) fn n_series(scenario: &Scenario) -> usize {
-        let members =
-            families().filter(|family| family.value.at_date().is_some()).map(|family| family.group_or_kind_names(scenario).len());
-        all().filter(|metric| metric.value.at_date().is_some()).count() + members.sum::<usize>()
+        let families = families().chain(used(evolution::FAMILIES, scenario)).filter(|family| family.value.at_date().is_some());
+        let plain = all().chain(used(evolution::METRICS, scenario)).filter(|metric| metric.value.at_date().is_some());
+        plain.count() + families.map(|family| family.members(scenario).len()).sum::<usize>()
     }
 
     /// All of them.
@@ -176,6 +183,11 @@ impl Columns {
     pub fn series(&self) -> impl Iterator<Item = &Column> + Clone {
         self.0.iter().filter(|column| column.has_series())
     }
+}
+
+/// Returns the optional metrics or families that a scenario has.
+fn used<M>(optional: &'static [evolution::Optional<M>], scenario: &Scenario) -> impl Iterator<Item = &'static M> {
+    optional.iter().filter(move |(_, is_used)| is_used(scenario)).map(|(metric, _)| metric)
 }
 
 /// The first column that a name would share with another metric or with one of the names before it.

@@ -9,7 +9,7 @@ pub const NET_LOSS: &str = "net_loss_share";
 /// instalments. Summaries show these metrics beside the headline metrics.
 pub fn control_metrics<'s>(scenarios: impl IntoIterator<Item = &'s Scenario>) -> Vec<&'static str> {
     let (mut has_any, mut suspends, mut dismisses, mut audits) = (false, false, false, false);
-    for Scenario { organisation, kinds, .. } in scenarios {
+    for Scenario { organisation, kinds, .. } in scenarios.into_iter().flat_map(Scenario::all_versions).map(|(.., rules)| rules) {
         let sanctions = organisation.sanctions.as_ref();
         suspends |= sanctions.is_some_and(|sanctions| sanctions.suspend.is_some());
         dismisses |= sanctions.is_some_and(|sanctions| sanctions.dismiss.is_some());

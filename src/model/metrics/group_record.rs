@@ -13,7 +13,7 @@ pub struct GroupRecord {
     pub satisfaction: Option<f64>,
     /// Largest dependency on one of its funders at the last reporting date, 0 to 1; `None` if it never had any.
     pub dependency: Option<f64>,
-    /// Members that left.
+    /// Members that left, other than by turnover or dismissal.
     pub exits: u32,
     dependency_sum: f64,
 }
@@ -49,7 +49,9 @@ impl Groups {
         match *event {
             Event::GroupDecisive(group, proposal) => self.decisive.note(group.idx(), proposal),
             Event::Decided(proposal, _) => self.decisive.decide(proposal, counts),
-            Event::Left(party, ..) => self.rows[world.parties().group()[party.idx()].idx()].exits += 1,
+            Event::Left(party, reason, _) if reason.counts_as_exit() => {
+                self.rows[world.parties().group()[party.idx()].idx()].exits += 1;
+            }
             _ => {}
         }
     }

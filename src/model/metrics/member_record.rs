@@ -31,8 +31,8 @@ pub struct Society {
     dependency_sum_and_count: (f64, f64),
     /// The same at the last reporting date; `None` without funders.
     pub dependency_now: Option<f64>,
-    /// Motivation and drift have a value only with cells.
-    has_cells: bool,
+    /// Ticks with an open cell: motivation and drift have a value only in those.
+    n_ticks_with_cells: f64,
     /// Funders, and how many of them are left.
     pub funders: (usize, usize),
     /// Satisfaction of those still there, mean and standard deviation; `None` once nobody is.
@@ -71,12 +71,14 @@ impl Society {
     pub fn observe(&mut self, world: &World, counts: bool) {
         if counts {
             let apart = |point| folkmoot_base::math::sqrt(distance_squared(point, world.purpose()));
-            let cells = world.teams().len().max(1) as f64;
+            let open = || world.teams().iter().filter(|team| team.is_open);
+            let n_open = open().count();
+            let cells = n_open.max(1) as f64;
             self.health_sums[0] += apart(world.course());
-            self.health_sums[1] += world.teams().iter().map(|team| team.motivation).sum::<f64>() / cells;
-            self.health_sums[2] += world.teams().iter().map(|team| apart(&team.position)).sum::<f64>() / cells;
+            self.health_sums[1] += open().map(|team| team.motivation).sum::<f64>() / cells;
+            self.health_sums[2] += open().map(|team| apart(&team.position)).sum::<f64>() / cells;
             self.n_ticks += 1.0;
-            self.has_cells = !world.teams().is_empty();
+            self.n_ticks_with_cells += f64::from(n_open > 0);
         }
     }
 
@@ -117,9 +119,9 @@ impl Society {
         share_of(self.health_sums[0], self.n_ticks)
     }
 
-    /// Mean motivation, and mean distance of the cells to the purpose, over cells and run.
+    /// Mean motivation, and mean distance of the cells to the purpose, over open cells and run.
     pub fn cells(&self) -> Option<(f64, f64)> {
-        (self.has_cells && self.n_ticks > 0.0).then(|| (self.health_sums[1] / self.n_ticks, self.health_sums[2] / self.n_ticks))
+        share_of(self.health_sums[1], self.n_ticks_with_cells).zip(share_of(self.health_sums[2], self.n_ticks_with_cells))
     }
 
     /// Mean over reporting dates of the dependency on the funder who matters most; `None` without funders.

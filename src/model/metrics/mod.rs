@@ -11,6 +11,7 @@ mod by_kind;
 mod capture;
 mod column_families;
 mod controls_in_use;
+mod evolution;
 mod funder_influence;
 mod group_record;
 mod member_record;
@@ -24,6 +25,7 @@ mod record;
 mod role_counts;
 mod stages;
 mod throughput;
+mod timeline;
 mod treasury;
 mod weights;
 
@@ -37,6 +39,7 @@ pub use proposal_history::History;
 pub use record::Record;
 pub use role_counts::Pivots;
 pub use stages::{StageCounts, StageLedger, StageTotals};
+pub use timeline::{BEGAN_DAY_OF, Milestone, timeline};
 pub use weights::Weights;
 
 use folkmoot_base::stats::Kind;
@@ -78,6 +81,8 @@ pub enum Topic {
     Health,
     /// All decisions together.
     Quality,
+    /// Rules and members that change.
+    Change,
 }
 
 impl Topic {
@@ -90,6 +95,7 @@ impl Topic {
             Topic::Power => "Who holds power?",
             Topic::Health => "Who takes part, and how much money is left?",
             Topic::Quality => "How good were decisions on all proposals, honest and dishonest?",
+            Topic::Change => "How did rules and members change?",
         }
     }
 }
@@ -226,7 +232,7 @@ impl<F> std::ops::Deref for Value<F> {
     }
 }
 
-/// What people call the metric with this id, also of a group or a kind of decision; another id with spaces.
+/// What people call the metric with this id, also of a group, a kind of decision or a change; another id with spaces.
 pub fn name(id: &str) -> String {
     let member = |family: &'static Family| {
         let rest = id.strip_prefix(family.id.strip_suffix(family.over().placeholder())?)?;
@@ -234,14 +240,14 @@ pub fn name(id: &str) -> String {
     };
     // `stage_banzhaf_core` begins with no other family, `harm_passed_share_core` is nobody's.
     let of_family = || {
-        let (family, rest) = families().filter_map(member).max_by_key(|(family, _)| family.id.len())?;
+        let (family, rest) = families().chain(optional_families()).filter_map(member).max_by_key(|(family, _)| family.id.len())?;
         Some(family.name.replace(family.over().placeholder(), &rest.replace('_', " ")))
     };
-    let plain = all().find(|metric| metric.id == id).map(|metric| metric.name.to_owned());
+    let plain = all().chain(optional()).find(|metric| metric.id == id).map(|metric| metric.name.to_owned());
     plain.or_else(of_family).unwrap_or_else(|| id.replace('_', " "))
 }
 
-/// Every metric of a whole organisation, in the order of the columns; [`Columns`] has those of a scenario.
+/// The metrics of a whole organisation that every scenario has, in the order of the columns; [`Columns`] has those of a scenario.
 pub fn all() -> impl Iterator<Item = &'static Metric> {
     [
         throughput::METRICS,
@@ -260,7 +266,17 @@ pub fn all() -> impl Iterator<Item = &'static Metric> {
     .flatten()
 }
 
-/// Every family, in the order of its columns.
+/// The families that every scenario has, in the order of its columns.
 pub fn families() -> impl Iterator<Item = &'static Family> {
     [by_group::FAMILIES, by_kind::FAMILIES].into_iter().flatten()
+}
+
+/// The metrics of a whole organisation that only scenarios with changing rules or members have.
+pub fn optional() -> impl Iterator<Item = &'static Metric> {
+    evolution::METRICS.iter().map(|(metric, _)| metric)
+}
+
+/// The families that only scenarios with changing rules or members have.
+pub fn optional_families() -> impl Iterator<Item = &'static Family> {
+    evolution::FAMILIES.iter().map(|(family, _)| family)
 }

@@ -32,6 +32,8 @@ pub struct History {
     pub is_motion: bool,
     /// Whether it is honest, and asked for all the money at hand or more.
     pub unaffordable: bool,
+    /// Whether it had to begin again under other rules.
+    pub restarted: bool,
 }
 
 impl History {

@@ -3,6 +3,7 @@
 //! A record reads events and columns after each tick and never touches the run. It is as long as the list of proposals.
 
 use super::accountability::SanctionsRecord;
+use super::evolution::EvolutionRecord;
 use super::role_counts::tells_parts;
 use super::{Groups, History, Pull, Society, Weights};
 use crate::event::Event;
@@ -35,6 +36,8 @@ pub struct Record<'s> {
     /// People and money.
     pub society: Society,
     pub(super) sanctions: SanctionsRecord,
+    pub(super) evolution: EvolutionRecord,
+    evolves: bool,
     /// Groups.
     pub groups: Groups,
     /// Voting weight in the stage that matters most.
@@ -84,6 +87,8 @@ impl<'s> Record<'s> {
             locked: (false, false),
             society: Society::default(),
             sanctions: SanctionsRecord::default(),
+            evolution: EvolutionRecord::new(scenario),
+            evolves: scenario.evolves(),
             groups: Groups::new(scenario),
             weights,
             pull: Pull::default(),
@@ -110,6 +115,9 @@ impl<'s> Record<'s> {
                 self.governing_hours += self.governance_hours(event);
             }
         }
+        if self.evolves {
+            self.evolution.observe(world, events, now, counts);
+        }
         self.now = now + Ticks(1);
         self.society.observe(world, counts);
         self.locked = world.locked();
@@ -120,6 +128,9 @@ impl<'s> Record<'s> {
             self.society.take_stock(world, counts);
             self.groups.take_stock(world, counts);
             self.weights.take_stock(world.rules(), world);
+            if self.evolves {
+                self.evolution.take_stock(world);
+            }
             self.is_new_report_period = true;
         }
         let backlog = world.n_open() as f64;
@@ -128,7 +139,7 @@ impl<'s> Record<'s> {
         if counts {
             self.sanctions.observe(world);
             self.backlog_sum += backlog;
-            for team in world.teams() {
+            for team in world.teams().iter().filter(|team| team.is_open) {
                 self.capacity += team.capacity;
                 if team.waiting > 0 {
                     self.idle += team.unused;
@@ -163,6 +174,7 @@ impl<'s> Record<'s> {
                     intervened: false,
                     is_motion: table.subject()[at].is_some(),
                     unaffordable: table.stakes()[at] >= 1.0 && !table.adversary()[at],
+                    restarted: false,
                 });
             }
             Event::StageEnded(proposal, stage, Ending::Block) => {
@@ -189,6 +201,7 @@ impl<'s> Record<'s> {
                 }
                 self.record_purchase(world, proposal, now);
             }
+            Event::Restarted(proposal) => self.histories[proposal.idx()].restarted = true,
             Event::Released(proposal, _) => self.record_purchase(world, proposal, now),
             Event::Completed(proposal, _) => self.record_completion(proposal, now),
             _ => {}
@@ -198,7 +211,8 @@ impl<'s> Record<'s> {
     /// A purchase is delivered on the day on which its last instalment is paid.
     fn record_purchase(&mut self, world: &World, proposal: ProposalId, now: Tick) {
         let (table, at) = (world.proposals(), proposal.idx());
-        if self.scenario.sources[table.source()[at].idx()].pays == Pays::AtOnce && table.completed()[at] == now {
+        let pays = || self.scenario.version(table.version()[at]).sources[table.source()[at].idx()].pays;
+        if table.completed()[at] == now && pays() == Pays::AtOnce {
             self.record_completion(proposal, now);
         }
     }

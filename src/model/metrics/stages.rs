@@ -1,7 +1,8 @@
 //! Statistics for each stage of each kind: entries, outcomes and their reasons, duration, and who was decisive.
 //!
 //! A proposal counts each time that it enters a stage after the warm-up: one that is revised or appealed comes in again, one that is
-//! handed to a successor in office does not. All numbers are whole, so that their sums over runs are exact in any order.
+//! handed to a successor in office does not. An entry that a change of the rules cuts short is not counted, since the proposal enters
+//! anew. All numbers are whole, so that their sums over runs are exact in any order.
 
 use crate::event::Event;
 use crate::scenario::Scenario;
@@ -202,7 +203,8 @@ impl<'s> StageLedger<'s> {
                         self.statistics[stay.stage_row].n_pivotal_by_group[group.idx()] += 1;
                     }
                 }
-                Event::Voided(proposal) | Event::Restarted(proposal) => self.record_voiding(world, proposal, today),
+                Event::Voided(proposal) => self.record_voiding(world, proposal, today),
+                Event::Restarted(proposal) => self.forget_entry(world, proposal),
                 Event::Met(body, _, is_quorate) => {
                     for account in self.statistics.iter_mut().filter(|account| account.agenda_sizes[body.idx()] > 0) {
                         account.counts.meetings += 1;
@@ -246,6 +248,16 @@ impl<'s> StageLedger<'s> {
         let awaited_body = stage.decider.body(source.own_body).filter(|_| stage.at_meeting);
         awaited_body.iter().for_each(|body| agenda_sizes[body.idx()] += 1);
         self.visits[at] = Some(StageVisit { stage_row, entered_at: today, awaited_body, has_pivotal: false });
+    }
+
+    fn forget_entry(&mut self, world: &World, proposal: ProposalId) {
+        let Some(stay) = self.visits.get_mut(proposal.idx()).and_then(Option::take) else { return };
+        let StageStatistics { counts, agenda_sizes, .. } = &mut self.statistics[stay.stage_row];
+        stay.awaited_body.iter().for_each(|body| agenda_sizes[body.idx()] -= 1);
+        let worth = world.proposals().worth()[proposal.idx()];
+        counts.came_in -= 1;
+        counts.came_in_harmful -= u64::from(worth < 0.0);
+        counts.came_in_good -= u64::from(worth > 0.0);
     }
 
     /// A proposal that becomes void inside a stage counts as stopped there.

@@ -154,7 +154,8 @@ pub const METRICS: &[Metric] = &[
 
 /// Whether any stream of proposals pays for something.
 fn pays_work(r: &Record) -> bool {
-    r.scenario.sources.iter().any(|source| matches!(source.pays, Pays::Work(_) | Pays::AtOnce))
+    let mut sources = r.scenario.all_versions().flat_map(|(.., rules)| &rules.sources);
+    sources.any(|source| matches!(source.pays, Pays::Work(_) | Pays::AtOnce))
 }
 
 /// Whether the 30 days before the date have been observed whole.

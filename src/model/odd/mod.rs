@@ -23,15 +23,21 @@ use folkmoot_base::units::Ticks;
 pub fn describe(scenario: &Scenario, stipulations: &[Stipulation], rules: &str) -> String {
     let drawn = if scenario.people_fixed { "once for all replicates" } else { "anew in each replicate" };
     let input = "The model uses no input data to represent processes that vary in time.\n";
+    let (first_step, newcomers) = match scenario.evolves() {
+        true => (
+            "\nAt the very start of the first phase, changes expire and begin, members join and leave by\nturnover, and motions for \
+             changes are brought.\n",
+            "Newcomers are described under Membership.",
+        ),
+        false => ("", "Nobody joins later."),
+    };
+    let start = include_str!("initialisation.md").trim_end();
     let elements = [
         ("Purpose and patterns", format!("The question: *{}*\n\n{}", literal(&scenario.question), include_str!("purpose.md"))),
         ("Entities, state variables and scales", format!("{}\n{}", include_str!("entities.md"), scales_section(scenario))),
-        ("Process overview and scheduling", include_str!("schedule.md").to_owned()),
+        ("Process overview and scheduling", format!("{}{first_step}", include_str!("schedule.md"))),
         ("Design concepts", format!("{}\n{}", include_str!("concepts.md"), observation_section(scenario))),
-        (
-            "Initialisation",
-            format!("{}\nPeople are drawn {drawn}. All values are listed in appendix A.\n", include_str!("initialisation.md")),
-        ),
+        ("Initialisation", format!("{start} {newcomers}\n\nPeople are drawn {drawn}. All values are listed in appendix A.\n")),
         ("Input data", input.to_owned()),
         ("Submodels", submodels_section(scenario, rules)),
     ];
@@ -45,6 +51,9 @@ pub fn describe(scenario: &Scenario, stipulations: &[Stipulation], rules: &str) 
     text.extend((1..).zip(elements).map(|(n, (heading, body))| format!("\n## {n}. {heading}\n\n{body}")));
     let outputs = metrics::all().map(|metric| (metric.id, metric.definition));
     let outputs = outputs.chain(metrics::families().map(|metric| (metric.id, metric.definition)));
+    let of_change = metrics::optional().map(|metric| (metric.id, metric.definition));
+    let of_change = of_change.chain(metrics::optional_families().map(|metric| (metric.id, metric.definition)));
+    let outputs = outputs.chain(of_change.filter(|_| scenario.evolves()));
     let outputs = tables::table(&["metric", "definition"], outputs.map(|(id, said)| vec![format!("`{id}`"), said.to_owned()]));
     let (parameters, references) = (tables::parameters(stipulations), include_str!("references.md"));
     format!(
@@ -57,7 +66,8 @@ fn scales_section(scenario: &Scenario) -> String {
     let groups = scenario.groups.iter().enumerate().map(|(idx, group)| {
         let seats = scenario.bodies.iter().filter(|body| body.groups.iter().any(|id| id.idx() == idx));
         let seats: Vec<String> = seats.map(|body| literal(&body.name)).collect();
-        vec![literal(&group.name), group.count.to_string(), if seats.is_empty() { "none".to_owned() } else { list(&seats) }]
+        let count = format!("{}{}", group.count, if group.membership.later { ", later" } else { "" });
+        vec![literal(&group.name), count, if seats.is_empty() { "none".to_owned() } else { list(&seats) }]
     });
     let groups = tables::table(&["group", "parties", "bodies"], groups);
     format!("A tick is {tick}, a run {horizon}. The space of issues has the dimension {}.\n\n{groups}", scenario.space.axes)
@@ -75,7 +85,9 @@ fn observation_section(scenario: &Scenario) -> String {
 
 fn submodels_section(scenario: &Scenario, rules: &str) -> String {
     let Scenario { bodies, organisation, .. } = scenario;
-    let stages = || scenario.kinds.iter().flat_map(|kind| &kind.route);
+    let versions = || scenario.all_versions().map(|(.., rules)| rules);
+    let kinds = || versions().flat_map(|rules| &rules.kinds);
+    let stages = || kinds().flat_map(|kind| &kind.route);
     let routes = format!("{}\n{}\n{rules}", include_str!("routes.md"), tables::mechanisms(scenario));
     let plan = describe_insiders(scenario).zip(plan_in_words(scenario)).map(|(who, (_, moves))| {
         let moves: String = moves.iter().map(|step| format!("- {}\n", literal(&format!("It {step}.")))).collect();
@@ -85,7 +97,7 @@ fn submodels_section(scenario: &Scenario, rules: &str) -> String {
         ("Proposals", include_str!("proposals.md"), true),
         ("Vigilance", include_str!("vigilance.md"), true),
         ("Attention", include_str!("attention.md"), true),
-        ("Meetings", include_str!("meetings.md"), bodies.iter().any(|body| body.meets.is_some())),
+        ("Meetings", include_str!("meetings.md"), versions().flat_map(|rules| &rules.bodies).any(|body| body.meets.is_some())),
         ("Judgement and voice", include_str!("judgement.md"), true),
         ("Hearings", include_str!("hearings.md"), stages().any(|stage| stage.judge != Judge::Nobody)),
         ("Choices", include_str!("choices.md"), stages().any(|stage| matches!(stage.mechanism.asks(), Asks::Choice(_)))),
@@ -101,12 +113,12 @@ fn submodels_section(scenario: &Scenario, rules: &str) -> String {
         (
             "Sanctions",
             include_str!("sanctions.md"),
-            organisation.sanctions.is_some() || bodies.iter().any(|body| body.removal.is_some()),
+            versions().any(|rules| rules.organisation.sanctions.is_some()) || bodies.iter().any(|body| body.removal.is_some()),
         ),
         (
             "Audits and instalments",
             include_str!("audits.md"),
-            organisation.audit.is_some() || scenario.kinds.iter().any(|kind| kind.instalments.is_some()),
+            versions().any(|rules| rules.organisation.audit.is_some()) || kinds().any(|kind| kind.instalments.is_some()),
         ),
         ("Changes of the rules", include_str!("changes.md"), !scenario.changes.is_empty()),
         (
@@ -116,12 +128,20 @@ fn submodels_section(scenario: &Scenario, rules: &str) -> String {
         ),
         ("The adversary", plan.as_deref().unwrap_or_default(), plan.is_some()),
     ];
+    numbered_submodels(scenario, &all)
+}
+
+/// Renders the submodels that are in use, each given by its name, its text and whether it is.
+fn numbered_submodels(scenario: &Scenario, all: &[(&str, &str, bool)]) -> String {
     let mut text =
         "Words in equations are the parameters of appendix A; factors side by side are multiplied, and each\n`N` is another \
                     standard normal number. A letter that a section defines anew has that meaning only there.\n\
                     Functional forms and the constants in them are assumed.\n"
             .to_owned();
-    let idle: Vec<String> = all.iter().filter(|(.., is_used)| !is_used).map(|(name, ..)| name.to_lowercase()).collect();
+    // That nothing changes is said under Initialisation.
+    let is_listed = |name: &str| scenario.evolves() || !["Changes of the rules", "Membership"].contains(&name);
+    let idle = all.iter().filter(|(name, _, is_used)| !is_used && is_listed(name));
+    let idle: Vec<String> = idle.map(|(name, ..)| name.to_lowercase()).collect();
     text.extend((!idle.is_empty()).then(|| format!("Not in use here: {}.\n", list(&idle))));
     let used = all.iter().filter(|(.., is_used)| *is_used);
     text.extend((1..).zip(used).map(|(n, (name, body, _))| format!("\n### 7.{n} {name}\n\n{body}")));

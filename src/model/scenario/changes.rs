@@ -223,6 +223,15 @@ impl Scenario {
         !self.changes.is_empty() || self.groups.iter().any(|group| group.membership.is_dynamic())
     }
 
+    /// Returns the changes that `without` names; none if it also names anything else.
+    pub fn changes_under_study(&self) -> Vec<ChangeId> {
+        let id = |path: &String| {
+            let name = path.strip_prefix("changes.")?.trim_matches('"');
+            self.changes.iter().position(|change| change.name == name).map(ChangeId::at)
+        };
+        self.without.iter().map(id).collect::<Option<_>>().unwrap_or_default()
+    }
+
     /// Returns the version that applies while these changes are in force; `None` if they never are together.
     pub fn version_under(&self, in_force: ChangeSet) -> Option<VersionId> {
         let has_edits = |change: &ChangeId| !self.changes[change.idx()].edits.is_empty();

@@ -43,7 +43,7 @@ impl World<'_> {
         if !positions.chain(self.sentiment.trust()).all(|number| number.is_finite()) {
             return Err(Breach::NotFinite);
         }
-        let motivated = |team: &Team| (MOTIVATION_RANGE.0..=MOTIVATION_RANGE.1).contains(&team.motivation);
+        let motivated = |team: &Team| !team.is_open || (MOTIVATION_RANGE.0..=MOTIVATION_RANGE.1).contains(&team.motivation);
         if !self.teams.iter().all(motivated) {
             return Err(Breach::Motivation);
         }

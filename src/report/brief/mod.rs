@@ -12,6 +12,7 @@ mod page;
 mod power;
 mod rule_sets;
 mod sensitivity;
+mod timeline;
 mod verdict;
 
 pub use page::PageOptions;

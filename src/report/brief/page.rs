@@ -4,7 +4,7 @@ use super::comparison_table::comparison_rows;
 use super::context::Context;
 use super::numbers::{duration_words, format_wait, of_hundred};
 use super::sensitivity::{self, nearest_reversing_condition};
-use super::{appendix, finding, power, rule_sets};
+use super::{appendix, finding, power, rule_sets, timeline};
 use crate::experiment::brief::{Attempt, End, Remedy};
 use crate::export::brief::{Episode, Handout};
 use crate::text::capital;
@@ -57,6 +57,7 @@ pub fn build_page(context: &Context, options: &PageOptions, quick: bool) -> Hand
         decide: sensitivity::describe_decision(context),
         change: brief.change.as_ref().map_or_else(|| describe_no_remedy(context), |change| describe_remedy(change, context)),
         power: power::power_page(context),
+        timeline: timeline::timeline_rows(context),
         tables: if options.for_researchers { appendix::tables(context) } else { Vec::new() },
         note: "A simulation: it compares rules and does not forecast. The best choice is what lasts, then what keeps the money, leaves nothing undecided or unpaid, pays \
                good requests, stops bad ideas, is fast. Too little to count: 10 of 100 organisations, 1 % of the money, 5 of 100 requests (15 undecided or unpaid), a day."

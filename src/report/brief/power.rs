@@ -60,11 +60,14 @@ pub fn power_page(context: &Context) -> Option<Power> {
     let explained: String =
         columns.iter().filter(|(_, note)| !note.is_empty()).map(|(name, note)| format!(" {name}: {note}.")).collect();
     sets.iter_mut().zip(context.scenarios).for_each(|(groups, scenario)| append_group_sizes(groups, scenario));
+    let evolves = context.scenarios.iter().any(Scenario::evolves);
+    let when =
+        if evolves { " Seats are those of the first day, and a group's size is the one with which it starts." } else { "" };
     Some(Power {
         finding,
         columns: columns.iter().map(|(name, _)| (*name).to_owned()).collect(),
         sets,
-        note: format!("All numbers are out of 100; in brackets, how many they are.{explained}"),
+        note: format!("All numbers are out of 100; in brackets, how many they are.{explained}{when}"),
     })
 }
 

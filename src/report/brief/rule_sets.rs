@@ -32,7 +32,10 @@ pub fn describe_rule_sets(context: &Context, changes: &[String]) -> (String, boo
         let rules = if at == 0 { first.join(" ") } else { describe_changes(&first, &rules(scenario), &changes[at]) };
         Set { name: names[at].clone(), rules, own: sentences(at, false) }
     };
-    let common = format!("{} {}", sentences(0, true), describe_other_decisions(context)).trim().to_owned();
+    let mut common = format!("{} {}", sentences(0, true), describe_other_decisions(context)).trim().to_owned();
+    if scenarios.iter().flat_map(|scenario| &scenario.changes).any(|change| !change.never && !change.edits.is_empty()) {
+        common = format!("{common} The rules are those of the first day.").trim_start().to_owned();
+    }
     (common, is_common(1), scenarios.iter().enumerate().map(set).collect())
 }
 
@@ -106,6 +109,7 @@ pub fn describe_theft(scenario: &Scenario) -> Option<String> {
     let (group, seats) = scenario.organisation.adversary.as_ref()?.insiders;
     let name = scenario.people(group.idx());
     Some(match (seats, scenario.groups[group.idx()].count) {
+        (0, _) => "outsiders join in order to steal".to_owned(),
         (1, 1) => format!("the {name} steals"),
         (1, _) => format!("one of the {name} steals"),
         (seats, all) => format!("{}{} of the {name} steal", if seats == all { "all " } else { "" }, words::count(seats)),

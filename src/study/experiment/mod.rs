@@ -13,6 +13,7 @@ pub mod dead;
 pub mod estimates;
 mod execution;
 pub mod origin;
+mod recovery;
 pub mod reform;
 mod runner;
 pub mod sensitivity;
@@ -24,4 +25,5 @@ mod worker_cache;
 
 pub use counterfactual::{BESIDE, counterfactual};
 pub use execution::{Conclusion, How, Progress, RunRequest};
+pub use recovery::{Recovery, RecoveryStatus};
 pub use runner::{RunResults, conduct};

@@ -3,6 +3,7 @@
 use super::compare::differences;
 use super::counterfactual::{counterfactual, run_counterfactual};
 use super::execution::{Conclusion, How, Progress, RowWriter, RunContext, RunRequest, conclude, run_all};
+use super::recovery::{self, Recovery};
 use super::stored;
 use crate::error::Error;
 use crate::export::{finish, sweep};
@@ -31,6 +32,8 @@ pub struct RunResults {
     pub differences: Vec<(String, Paired)>,
     /// Why pictures are missing, if any are.
     pub undrawn: Option<Error>,
+    /// How the organisation recovers from the changes that the question is about; empty where it is about anything else.
+    pub recovery: Vec<Recovery>,
 }
 
 /// Runs the replicates of one scenario and writes a result folder, as `folkmoot run` does.
@@ -56,7 +59,8 @@ pub fn conduct(
     let mut asked = (how.format, how.raw);
     let results = |folder: &Folder, runs, (findings, undrawn)| -> Result<RunResults, Error> {
         let differences = other.as_ref().map_or(Ok(Vec::new()), |_| differences(folder))?;
-        Ok(RunResults { runs, findings, stages: stages::read(folder)?, differences, undrawn })
+        let recovery = recovery::read(folder, request.scenario)?;
+        Ok(RunResults { runs, findings, stages: stages::read(folder)?, differences, undrawn, recovery })
     };
     let folder = match Folder::claim(how.out, how.mode, &identity, request.replicates)? {
         Claim::Start(folder) => {
@@ -113,6 +117,7 @@ fn write_results(
     run_all(how.limit, &Earlier::none(), (rows, schedule), watch)?;
     if let Some(other) = other {
         run_counterfactual(request, other, (folder, rows, &schedule.plan().columns), watch)?;
+        recovery::measure(request, other, folder, watch)?;
     }
     let (plan, threads) = (schedule.plan(), watch.pool.threads());
     let ending = sweep::Ending { folder, plan, command: how.command, threads, raw: how.raw, plots: how.plots };

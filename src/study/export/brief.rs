@@ -62,6 +62,18 @@ pub struct Handout {
     pub note: String,
     /// The line that makes the page again.
     pub again: String,
+    /// The changes of rules and members, on the second page. Not serialised if empty.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub timeline: Vec<TimelineRow>,
+}
+
+/// A change in the timeline.
+#[derive(Serialize)]
+pub struct TimelineRow {
+    /// What people call it.
+    pub change: String,
+    /// By rule set: the typical first day, empty if there is none, and how many trials reach it.
+    pub cells: Vec<(String, String)>,
 }
 
 /// A rule set.
@@ -221,6 +233,7 @@ mod tests {
                 questions: vec![question()],
                 decide: evil(),
                 change: evil(),
+                timeline: vec![TimelineRow { change: evil(), cells: vec![(evil(), evil()); n] }],
                 power: Some(Power {
                     finding: evil(),
                     columns: vec![evil()],

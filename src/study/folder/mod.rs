@@ -51,6 +51,7 @@ pub use columns::{
     OF_BOXES, OF_PEELING, column_names, columns, columns_of_sweep, direction, direction_of, range, unit, unit_of, when,
 };
 pub use existing_rows::{Earlier, Lookup};
+pub(crate) use file_names::RECOVERY;
 pub use file_names::{
     CHECKPOINT, COLUMNS, CONTRASTS, Kind, MANIFEST, POINTS, RAW, RUNS, SEED, SENSITIVITY, SERIES, SETTINGS, STAGES, SUMMARY,
     WITHOUT,

@@ -26,12 +26,13 @@ impl From<&Column> for Measure {
 impl Measure {
     /// What the registry knows of an id; a metric of one group or kind goes by the beginning of its id.
     pub fn of(id: &str) -> Measure {
-        let metric = metrics::all().find(|metric| metric.id == id);
+        let metric = metrics::all().chain(metrics::optional()).find(|metric| metric.id == id);
         let begins = |family: &&metrics::Family| {
             family.id.split_once('<').is_some_and(|(start, _)| id.strip_prefix(start).is_some_and(|rest| !rest.is_empty()))
         };
         // Of two beginnings the longer one says more.
-        let (unit, better, definition) = match (metric, families().filter(begins).max_by_key(|family| family.id.len())) {
+        let family = families().chain(metrics::optional_families()).filter(begins).max_by_key(|family| family.id.len());
+        let (unit, better, definition) = match (metric, family) {
             (Some(metric), _) => (Some(metric.unit), metric.better, metric.definition),
             (None, Some(family)) => (Some(family.unit), family.better, family.definition),
             (None, None) => (None, Better::Neither, ""),

@@ -90,6 +90,11 @@ impl Tables {
         self.keys.len()
     }
 
+    /// Returns the rows of a point, by replicate.
+    pub fn rows_of(&self, point: usize) -> impl Iterator<Item = usize> {
+        self.point_rows[point].iter().map(|(_, row)| *row)
+    }
+
     /// The point of each row.
     pub fn points_of_rows(&self) -> impl Iterator<Item = usize> {
         self.keys.iter().map(|(point, _)| *point as usize)

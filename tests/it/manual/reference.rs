@@ -84,8 +84,9 @@ fn the_reference_lists_every_metric() {
             ["id", "unit", "better", "when", "definition"].map(|key| metric[key].as_str().expect("a text").to_owned());
         [format!("`{id}`"), unit, better, when, definition]
     };
-    let introduction = "Each metric is a column of `runs.csv`; those with a time series are in `series.csv` too. An id with `<group>` or \
-                        `<kind>` has one column for each group or kind of decision. An empty cell means that there is no value.";
+    let introduction = "Each metric is a column of `runs.csv`; those with a time series are in `series.csv` too. An id with `<group>`, \
+                        `<kind>` or `<change>` has one column for each group, kind of decision or change. The metrics from \
+                        `amendments` on are columns only of scenarios in which rules or members change. An empty cell means that there is no value.";
     page(
         "metrics",
         "Metrics",

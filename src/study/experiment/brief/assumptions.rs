@@ -7,7 +7,7 @@ use super::questions::{Asker, KNOWN_PATHS, MANY, MUCH, QUESTIONS, Question, SHAR
 use crate::experiment::tornado::{Direction, moved_together};
 use crate::runs::variants::Variant;
 use folkmoot_base::text::is_plural;
-use folkmoot_model::scenario::{Body, Parameter, Scenario};
+use folkmoot_model::scenario::{Body, Change, Parameter, Scenario};
 use std::collections::BTreeSet;
 
 /// What a question supposes at one step.
@@ -47,8 +47,11 @@ impl Assumption {
 pub fn questions(scenarios: &[Scenario], numbers: &[Vec<Parameter>], deciding: &[Option<usize>]) -> Vec<Assumption> {
     let mut all: Vec<Assumption> = insider_count_question(scenarios).into_iter().collect();
     all.extend(competence_questions(scenarios, numbers, deciding));
-    let mut left: Vec<Vec<&Parameter>> =
-        numbers.iter().map(|of| of.iter().filter(|parameter| is_assumption(&parameter.path)).collect()).collect();
+    all.extend(merit_question(scenarios));
+    let mut left: Vec<Vec<&Parameter>> = Vec::new();
+    for (scenario, of) in scenarios.iter().zip(numbers) {
+        left.push(of.iter().filter(|Parameter { path, .. }| is_assumption(path) && can_matter(scenario, path)).collect());
+    }
     for Question { ask, when, paths, words, asker } in QUESTIONS {
         let is_asked = |parameter: &&Parameter| paths.iter().any(|pattern| matches_pattern(pattern, &parameter.path));
         let own: Vec<Vec<&Parameter>> =
@@ -69,9 +72,46 @@ pub fn questions(scenarios: &[Scenario], numbers: &[Vec<Parameter>], deciding: &
 }
 
 fn is_assumption(path: &str) -> bool {
-    path.ends_with(".meets.attendance")
+    let asks = |question: &Question| question.paths.iter().any(|it| it.starts_with("changes.") && matches_pattern(it, path));
+    QUESTIONS.iter().any(asks)
+        || path.ends_with(".meets.attendance")
         || path.ends_with(".instalments.checked")
         || !(KNOWN_PATHS.iter().any(|known| matches_pattern(known, path)) || path == "adversary.insiders.seats")
+}
+
+/// Returns the changes that members may vote on.
+fn amendments(scenario: &Scenario) -> impl Iterator<Item = &Change> {
+    scenario.changes.iter().filter(|change| change.proposed.is_some() && !change.never)
+}
+
+/// Returns whether a number can have an effect: `say` has none without an amendment, and a change that is switched off has none.
+fn can_matter(scenario: &Scenario, path: &str) -> bool {
+    let is_of = |change: &Change| path.starts_with(&format!("changes.{}.", change.name));
+    match path {
+        "feelings.say" => amendments(scenario).next().is_some(),
+        _ => !scenario.changes.iter().any(|change| change.never && is_of(change)),
+    }
+}
+
+/// How much members believe in the amendments. Their merit is moved by one unit each way, because it is often 0.
+fn merit_question(scenarios: &[Scenario]) -> Option<Assumption> {
+    let edits = |scenario: &Scenario, by: f64| -> Vec<(String, String)> {
+        let edit = |change: &Change| (format!("changes.\"{}\".proposed.merit", change.name), (change.merit + by).to_string());
+        amendments(scenario).filter(|change| !change.is_attack).map(edit).collect()
+    };
+    scenarios.iter().find(|scenario| !edits(scenario, 0.0).is_empty())?;
+    let step = |words: &str, by: f64| {
+        let moved = |scenario: &Scenario| Some(Variant::new(scenario, &edits(scenario, by))?.scenario);
+        Some(vec![Alternative { words: words.to_owned(), scenarios: scenarios.iter().map(moved).collect::<Option<_>>()? }])
+    };
+    Some(Assumption {
+        ask: "How much do people believe in the proposed changes?".to_owned(),
+        when: "people believe {} in the proposed changes".to_owned(),
+        asker: Asker::Member,
+        assumed: "as assumed".to_owned(),
+        below: step("less", -1.0)?,
+        above: step("more", 1.0)?,
+    })
 }
 
 /// Whether a path is as a pattern says: `*` stands for a name, or for whatever follows at the end of one.
@@ -176,7 +216,8 @@ const MAX_SMALL_GROUP_SIZE: u32 = 5;
 fn insider_count_question(scenarios: &[Scenario]) -> Option<Assumption> {
     let insiders = |scenario: &Scenario| {
         let (group, seats) = scenario.organisation.adversary.as_ref()?.insiders;
-        Some((scenario.people(group.idx()), scenario.groups[group.idx()].count, seats))
+        // An adversary without seats has only those who join for it.
+        (seats > 0).then(|| (scenario.people(group.idx()), scenario.groups[group.idx()].count, seats))
     };
     let all: Vec<(String, u32, u32)> = scenarios.iter().filter_map(insiders).collect();
     let (name, count, seats) = all.first()?.clone();

@@ -145,8 +145,8 @@ fn dishonest_proposals(worker: &mut Worker, scenario: &Scenario, replicate: u64)
                 Event::StageEnded(p, stage, ending) => {
                     let Some(proposal) = seen.get_mut(&p) else { continue };
                     let source = &scenario.sources[world.proposals().source()[p.idx()].idx()];
-                    let stage = &scenario.kinds[source.kind.idx()].route[stage.idx()];
-                    let body = &scenario.bodies[stage.decider.body(source.own_body).unwrap_or(source.body).idx()];
+                    let stage = &world.route_of(p)[stage.idx()];
+                    let body = &world.rules().bodies[stage.decider.body(source.own_body).unwrap_or(source.body).idx()];
                     proposal.stages_visited.push(stage_signature(scenario, stage, body));
                     proposal.stopped_by = match ending {
                         Ending::Pass => continue,

@@ -161,11 +161,30 @@ pub const QUESTIONS: &[Question] = &[
         &["adversary.plan.*.buy_weight.tokens"]),
     member("How much does a vote cost?", "a vote costs {}", MUCH,
         &["adversary.plan.*.buy_weight.price"]),
+    member("How much do people mind losing their say?", "people mind losing their say {}", MUCH,
+        &["feelings.say"]),
+    member("How often do chance events happen?", "chance events happen {}", RATES,
+        &["changes.*.chance"]),
+    member("How large is a shock?", "a shock is {}", ["half as large", "twice as large"],
+        &["changes.*.does.*.loses", "changes.*.does.*.purpose*"]),
+    member("How many answer a survey?", "{} answer a survey", SHARE,
+        &["changes.*.when.*.unhappy.response"]),
+    member("How often do newcomers join?", "newcomers join {}", RATES,
+        &["people.*.joins", "cells.*.joins"]),
+    member("How often do people leave for reasons of their own?", "people leave for reasons of their own {}", RATES,
+        &["people.*.turnover", "cells.*.turnover"]),
+    member("How long does it take to replace somebody?", "replacing somebody takes {}", DURATIONS,
+        &["people.*.replaced_after", "cells.*.replaced_after"]),
+    member("How much labour do partners lend?", "partners lend {} labour", MUCH,
+        &["people.*.lends.days", "cells.*.people.lends.days"]),
 ];
 
-/// What somebody who knows the organisation can look up, and does not assume: its rules, and how many people there are. Only attendance
-/// and the checks of instalments in these tables have to be guessed.
-pub const KNOWN_PATHS: [&str; 22] = [
+/// What somebody who knows the organisation can look up, and does not assume: its rules, and how many people there are. Only attendance,
+/// the checks of instalments, and the chances, shocks and survey responses of changes in these tables have to be guessed.
+pub const KNOWN_PATHS: [&str; 25] = [
+    "changes*",
+    "people.*.in_kind*",
+    "cells.*.people.in_kind*",
     "treasury.reserve",
     "treasury.income.every",
     "sanctions.suspend",

@@ -5,6 +5,7 @@ use crate::runs::Status;
 use crate::runs::variants::{Evaluator, Halt, Sample, unless_interrupted};
 use folkmoot_base::stats::{Kind, Paired, mean, quantile};
 use folkmoot_base::text::snake_case;
+use folkmoot_model::metrics::{BEGAN_DAY_OF, Milestone, timeline};
 use folkmoot_model::scenario::Scenario;
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -98,7 +99,10 @@ impl<'a> TrialRunner<'a> {
         let decisive_ids: Vec<Vec<String>> = scenarios.iter().copied().map(decisive_metric_ids).collect();
         let common = Row::ALL.map(Row::metric_id).into_iter().chain([PAID_IN_METRIC]).chain(CONTROL_METRICS);
         let common = common.chain(self.wait.as_ref().map(|(_, id)| id.as_str()));
-        let metrics: Vec<String> = common.map(str::to_owned).chain(BTreeSet::from_iter(decisive_ids.concat())).collect();
+        let changes = scenarios.iter().flat_map(|scenario| &scenario.changes);
+        let first_days = changes.map(|change| format!("{BEGAN_DAY_OF}{}", snake_case(&change.name)));
+        let own: BTreeSet<String> = decisive_ids.concat().into_iter().chain(first_days).collect();
+        let metrics: Vec<String> = common.map(str::to_owned).chain(own).collect();
         let evaluator = Evaluator { metrics: &metrics, threads: self.n_threads, stop: self.stop };
         let mut samples = evaluator.run(scenarios.clone(), replicates, || ())?;
         samples.iter_mut().zip(scenarios).for_each(|(sample, scenario)| convert_to_rows(sample, scenario, self.wait.as_ref()));
@@ -176,6 +180,16 @@ impl Trials {
     /// Mean share of decisions that would have gone another way without a group, by its number; `None` where no trial has a value.
     pub fn turned(&self, set: usize, group: usize) -> Option<f64> {
         mean(&self.samples[set].values(&self.decisive_ids[set][group]))
+    }
+
+    /// Returns the timeline of changes under a rule set, whose scenario this is.
+    pub fn timeline(&self, set: usize, scenario: &Scenario) -> Vec<Milestone> {
+        let sample = &self.samples[set];
+        timeline(scenario, sample.runs.len() as u64 - sample.n_failed(), |id| {
+            let mut days = sample.values(id);
+            days.sort_by(f64::total_cmp);
+            Some((days.len(), [quantile(&days, 0.05)?, quantile(&days, 0.5)?, quantile(&days, 0.95)?]))
+        })
     }
 
     /// The second rule set less the first, trial by trial; `None` where no trial has a value under both.

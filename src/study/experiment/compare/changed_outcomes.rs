@@ -164,5 +164,5 @@ fn diverges_at_stage(scenarios: [&Scenario; 2], fates: [&Fate; 2], at: usize) ->
 
 fn stage_of_passage<'s>(scenario: &'s Scenario, fate: &Fate, passage: &Passage) -> &'s folkmoot_base::rules::Stage {
     let kind = scenario.sources[fate.source.idx()].kind;
-    &scenario.kinds[kind.idx()].route[passage.stage.idx()]
+    &scenario.version(passage.version).kinds[kind.idx()].route[passage.stage.idx()]
 }

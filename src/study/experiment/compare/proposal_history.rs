@@ -1,7 +1,7 @@
 //! Records the outcome of every proposal of a run, by stage.
 
 use folkmoot_base::rules::route::Ending;
-use folkmoot_base::units::{ProposalId, SourceId, StageId, Tick};
+use folkmoot_base::units::{ProposalId, SourceId, StageId, Tick, VersionId};
 use folkmoot_model::event::{Event, Outcome};
 use folkmoot_model::story::{Tallies, Tally};
 use folkmoot_model::world::World;
@@ -17,6 +17,8 @@ pub struct Passage {
     pub at: Tick,
     /// What had happened in it.
     pub tally: Tally,
+    /// The version of the rules whose route that is.
+    pub version: VersionId,
 }
 
 /// What became of a proposal.
@@ -52,7 +54,8 @@ impl Fates {
                 Event::Submitted(p) => self.all.push(new_proposal_history(world, p)),
                 Event::StageEnded(p, stage, ending) => {
                     let tally = self.vote_tallies.of(p).clone();
-                    self.all[p.idx()].passages.push(Passage { stage, ending, at: now, tally });
+                    let version = world.proposals().version()[p.idx()];
+                    self.all[p.idx()].passages.push(Passage { stage, ending, at: now, tally, version });
                 }
                 Event::Decided(p, outcome) => self.all[p.idx()].outcome = Some(outcome),
                 _ => {}

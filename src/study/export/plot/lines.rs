@@ -5,6 +5,7 @@ use super::canvas::Canvas;
 use super::labels::{self, Label};
 use super::over_time::{TimeAxes, last_day};
 use super::panel::Y_MARGIN;
+use super::phases::{self, Mark};
 use super::style::{LineStyle, OTHER_GROUPS_STYLE, THICK, THIN};
 use crate::folder::Date;
 
@@ -55,14 +56,15 @@ pub fn label_width(lines: &[Line]) -> f64 {
 }
 
 /// Draws lines of shares, with their names in a space of this width; nothing where none has a value.
-pub fn draw(canvas: &mut Canvas, room: Frame, lines: &[Line], beside: f64) {
+pub fn draw(canvas: &mut Canvas, room: Frame, lines: &[Line], beside: f64, marks: &[Mark]) {
     let all = lines.iter().map(|line| line.dates.as_slice());
     let Some(last) = last_day(all) else { return };
     let most = lines.iter().flat_map(|line| &line.dates).flat_map(|date| [date.mean, date.quantiles.map(|q| q[3])]);
     let most = most.flatten().fold(0.05, f64::max);
-    let frame = Frame { left: room.left + Y_MARGIN, right: room.right - beside, ..room };
+    let frame = Frame { left: room.left + Y_MARGIN, right: room.right - beside, ..phases::below_numbers(room, marks) };
     let ground = TimeAxes::new(frame, last, Scale::from_zero((100.0 * most).min(100.0), 5));
     ground.draw(canvas, " %");
+    phases::draw(canvas, &ground, marks);
     let percent = |line: &Line| -> Vec<Date> { line.dates.iter().map(|date| date.times(100.0)).collect() };
     let drawn = |part| lines.iter().filter(move |line| line.emphasis() == part);
     for line in drawn(LineEmphasis::Zero).take(1).chain(drawn(LineEmphasis::Other)) {

@@ -7,7 +7,7 @@
 //!   power  throughput  delay_and_errors  money  people                one file per plot
 //!   survey  effects  prim_boxes  sensitivity  tornado                 the same for sweeps, comparisons and analyses
 //!   scenario_page  multi_scenario_page  panel  legend                 shared layout
-//!   lines  ribbon  small_multiples  interval_rows  trend              kinds of panel
+//!   lines  ribbon  small_multiples  interval_rows  trend  phases      kinds of panel
 //!   over_time  axis  labels  dashes  canvas  style  png               how they are drawn
 //! ```
 
@@ -29,6 +29,7 @@ mod number;
 mod over_time;
 mod panel;
 mod people;
+mod phases;
 mod png;
 mod power;
 mod prim_boxes;

@@ -10,7 +10,7 @@ use super::number::amount;
 use super::over_time::{TimeAxes, empty_reason, last_day};
 use super::panel::{self, add_heading};
 use super::scenario_page::Page;
-use super::style::{BLACK, BLUE, GREEN, LineStyle, ORANGE, PURPLE, RED, SKY, THICK, THIN, WHITE};
+use super::style::{BLACK, BLUE, GREEN, LineStyle, ORANGE, PALE, PURPLE, RED, SKY, THICK, THIN, WHITE};
 use super::{Story, ribbon, titles};
 use crate::folder::Date;
 
@@ -34,6 +34,7 @@ const STACKED_AREAS: [(&str, &str, LineStyle); 5] = [
     ("money_withdrawn", "taken by leavers", LineStyle { ink: ORANGE, dash: &[] }),
 ];
 const AUDITS_AREA: (&str, &str, LineStyle) = ("control_cost", "paid for audits", LineStyle { ink: PURPLE, dash: &[] });
+const LOST_AREA: (&str, &str, LineStyle) = ("money_lost", "lost in shocks", LineStyle { ink: PALE, dash: &[] });
 const RECOVERED_METRIC: &str = "money_recovered";
 const PAID_IN_METRIC: &str = "money_paid_in";
 const PLEDGED_METRIC: &str = "money_pledged";
@@ -85,7 +86,7 @@ fn stacked_series(story: &Story) -> Vec<MoneySeries> {
     let series =
         |(id, label, line_style): (&str, _, _)| MoneySeries { label, line_style, values_by_date: story.series(id).to_vec() };
     let is_used = |id: &str| titles::last_mean(story, id) > Some(0.0);
-    let audits = is_used(AUDITS_AREA.0).then_some(AUDITS_AREA);
+    let optional = [AUDITS_AREA, LOST_AREA].into_iter().filter(|(id, ..)| is_used(id));
     let area = |spec: (&str, _, _)| {
         let mut area = series(spec);
         if spec.0 == "money_diverted" && is_used(RECOVERED_METRIC) {
@@ -96,7 +97,7 @@ fn stacked_series(story: &Story) -> Vec<MoneySeries> {
         }
         area
     };
-    STACKED_AREAS.into_iter().chain(audits).map(area).collect()
+    STACKED_AREAS.into_iter().chain(optional).map(area).collect()
 }
 
 /// One line where as much was paid in as is pledged, else two.

@@ -23,7 +23,8 @@ const EXITS_METRIC: &str = "exits";
 pub fn page<'s>(story: &'s Story) -> Page<'s> {
     let shown = least_satisfied_groups(story);
     let n_groups = story.scenario.groups.len();
-    let multiples: Vec<Multiple> = shown.into_iter().map(|(label, id)| Multiple { label, dates: story.series(&id) }).collect();
+    let multiples: Vec<Multiple> =
+        shown.into_iter().map(|(label, id)| Multiple { label, dates: story.series(&id), marks: Vec::new() }).collect();
     Page {
         finding: titles::people(story),
         subject: "how people fare, and who leaves",
@@ -36,8 +37,11 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
             small_multiples::draw(canvas, room, &multiples, "nobody is there");
             let room = add_heading(canvas, rows[1], "How many leave?", "people and organisations that left so far");
             ribbon::draw(canvas, Frame { left: room.left + Y_MARGIN, ..room }, &exit_series(story), None, "no reporting date");
-            let room =
-                add_heading(canvas, rows[2], "Who leaves?", "members that left during a run; in brackets how many a group has");
+            let note = match story.summary("joined") {
+                Some(_) => "members that left, without turnover; in brackets how many a group has at the end, on average",
+                None => "members that left during a run; in brackets how many a group has",
+            };
+            let room = add_heading(canvas, rows[2], "Who leaves?", note);
             draw_exits_by_group(canvas, room, story);
         }),
     }
@@ -54,7 +58,7 @@ fn exit_series(story: &Story) -> Vec<Date> {
 }
 
 fn draw_exits_by_group(canvas: &mut Canvas, room: Frame, story: &Story) {
-    let span = |(count, (label, id)): (u32, (String, String))| Span {
+    let span = |(count, (label, id)): (String, (String, String))| Span {
         label: format!("{label} ({count})"),
         summary: story.summary(&id).copied().map(|summary| match summary.q95 < MIN_EXITS_FOR_BAND {
             true => Summary { q05: summary.mean, q25: summary.mean, q75: summary.mean, q95: summary.mean, ..summary },
@@ -62,7 +66,9 @@ fn draw_exits_by_group(canvas: &mut Canvas, room: Frame, story: &Story) {
         }),
         inks: [RED, BLUE],
     };
-    let counts = story.scenario.groups.iter().map(|group| group.count);
+    let counts = story.scenario.groups.iter().zip(story.groups("members")).map(|(group, (_, id))| {
+        story.summary(&id).map_or_else(|| group.count.to_string(), |members| folkmoot_base::format::trimmed(members.mean, 1))
+    });
     let spans: Vec<Span> = counts.zip(story.groups(EXITS_METRIC)).map(span).collect();
     let across = ValueAxis { measure: Notation::COUNT, unit: "", what: "members that left", why: "no run was finished" };
     interval_rows::draw(canvas, room, &spans, &across);

@@ -9,11 +9,13 @@ use super::legend::{self, LegendEntry};
 use super::lines::{self, Line};
 use super::number::Notation;
 use super::panel::{self, add_heading};
+use super::phases;
 use super::scenario_page::Page;
 use super::style::{GREY, LineStyle, PALE};
 use super::titles;
 use folkmoot_base::stats;
 use folkmoot_base::units::share_of;
+use folkmoot_model::scenario::Scenario;
 
 /// Height of the panels over time.
 const PLOT_HEIGHT: f64 = 84.0;
@@ -28,17 +30,14 @@ const TEAMS_DECIDE_NOTE: &str = "each team decides for itself";
 /// The picture of a story.
 pub fn page<'s>(story: &'s Story) -> Page<'s> {
     let [whole_route, stage] = POWER_INDEX_METRICS;
-    let has_values = |family| story.groups(family).iter().any(|(_, id)| story.series(id).iter().any(|date| date.mean.is_some()));
-    let (index, note) = if has_values(whole_route) {
+    let n_values = |family| story.groups(family).iter().flat_map(|(_, id)| story.series(id)).filter_map(|date| date.mean).count();
+    // A change may add a second body to the route, from which day on only the stage has an index.
+    let (index, note) = if n_values(whole_route) >= n_values(stage).max(1) {
         (whole_route, "Banzhaf index of the whole route there, by votes and quota alone")
     } else {
         (stage, "Banzhaf index of that stage alone, by its votes and quota")
     };
-    let votes = story.scenario.last_word().map_or_else(String::new, |(source, stage)| {
-        let kind = story.scenario.sources[source.idx()].kind;
-        let name = story.scenario.called(&story.scenario.kinds[kind.idx()].route[stage.idx()].name);
-        format!("share of the votes in \u{2018}{name}\u{2019}, the last word on the dearest requests")
-    });
+    let votes = describe_votes(story.scenario);
     let panels = [
         (WEIGHT_SHARE_METRIC, "Who holds the votes?", votes.as_str(), "nobody votes there"),
         (index, "Who could turn an outcome?", note, "no index for the rule there, or too many unequal voters to count"),
@@ -52,7 +51,8 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
     let weights = group_importance(story, &panels.map(|(family, ..)| family));
     let looks = assign_line_styles(&weights);
     // What is true of one team only would pass for the whole.
-    let of_teams = |family: &str| family != DEPENDENCY_METRIC && story.scenario.teams_decide();
+    let teams_decide = story.scenario.all_versions().all(|(.., rules)| rules.teams_decide());
+    let of_teams = |family: &str| family != DEPENDENCY_METRIC && teams_decide;
     let drawn = panels.map(|(family, question, note, why)| {
         let lines = group_lines(story, family, &looks);
         let has_any = lines.iter().flat_map(|line| &line.dates).any(|date| date.mean.is_some_and(|mean| mean > 0.0));
@@ -66,21 +66,43 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
     for (question, why) in drawn.iter().filter_map(|panel| panel.as_ref().err()) {
         notes += &format!(" {question} Not drawn: {why}.");
     }
+    if !teams_decide && story.scenario.all_versions().any(|(.., rules)| rules.teams_decide()) {
+        notes += " While each team decides for itself, the votes are those in the team that asks for most.";
+    }
     let drawn: Vec<_> = drawn.into_iter().flatten().collect();
-    Page {
+    let timeline = story.timeline();
+    let marks = phases::marks(&timeline);
+    let height = PLOT_HEIGHT + phases::height(&marks);
+    let page = Page {
         finding: titles::power(story),
         subject: "who holds power",
         signs: legend::ALL.map(|sign| LegendEntry { inks: [GREY, PALE], ..sign }).to_vec(),
         notes,
-        rows: drawn.iter().map(|_| PLOT_HEIGHT).chain([interval_rows::height(looks.len())]).map(panel::row).collect(),
+        rows: drawn.iter().map(|_| height).chain([interval_rows::height(looks.len())]).map(panel::row).collect(),
         draw: Box::new(move |canvas, rows| {
             let beside = drawn.iter().map(|(_, _, lines)| lines::label_width(lines)).fold(0.0, f64::max);
             for (row, (question, note, lines)) in rows.iter().zip(&drawn) {
                 let room = add_heading(canvas, *row, question, note);
-                lines::draw(canvas, room, lines, beside);
+                lines::draw(canvas, room, lines, beside, &marks);
             }
             draw_decisive_shares(canvas, rows[drawn.len()], story, &looks);
         }),
+    };
+    phases::with_key(page, &timeline)
+}
+
+/// Says in which stage the votes are counted.
+fn describe_votes(scenario: &Scenario) -> String {
+    let last_word = |rules: &Scenario| {
+        let (source, stage) = rules.last_word()?;
+        Some(scenario.called(&rules.kinds[rules.sources[source.idx()].kind.idx()].route[stage.idx()].name))
+    };
+    match last_word(scenario) {
+        first if scenario.all_versions().any(|(.., rules)| last_word(rules) != first) => {
+            "share of the votes in the last word on the dearest requests, under the rules in force".to_owned()
+        }
+        Some(name) => format!("share of the votes in \u{2018}{name}\u{2019}, the last word on the dearest requests"),
+        None => String::new(),
     }
 }
 

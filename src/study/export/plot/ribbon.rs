@@ -4,15 +4,22 @@ use super::axis::{Frame, Scale};
 use super::canvas::Canvas;
 use super::over_time::{TimeAxes, empty_reason, last_day};
 use super::panel;
+use super::phases::{self, Mark};
 use super::style::{BAND_OPACITIES, BLUE, RED, THICK};
 use crate::folder::Date;
 
 /// Draws a ribbon with its axes, or why there is none. Values above `most`, if any is given, are cut off.
 pub fn draw(canvas: &mut Canvas, frame: Frame, dates: &[Date], most: Option<f64>, why: &str) {
+    draw_with_marks(canvas, frame, dates, most, why, &[]);
+}
+
+/// Draws a ribbon, and marks changes in it.
+pub fn draw_with_marks(canvas: &mut Canvas, frame: Frame, dates: &[Date], most: Option<f64>, why: &str, marks: &[Mark]) {
     let all = [dates].into_iter();
     let Some(last) = last_day(all.clone()) else { return panel::draw_placeholder(canvas, frame, empty_reason(all, why)) };
-    let ground = TimeAxes::new(frame, last, scale(dates.iter(), most, 4));
+    let ground = TimeAxes::new(phases::below_numbers(frame, marks), last, scale(dates.iter(), most, 4));
     ground.draw(canvas, "");
+    phases::draw(canvas, &ground, marks);
     draw_bands(canvas, &ground, dates);
 }
 

@@ -5,6 +5,7 @@ use crate::folder::series::Spread;
 use crate::folder::{Counts, Date, Finding};
 use folkmoot_base::stats::Summary;
 use folkmoot_base::text::snake_case;
+use folkmoot_model::metrics::{Milestone, timeline};
 use folkmoot_model::scenario::Scenario;
 use std::collections::BTreeMap;
 
@@ -55,6 +56,13 @@ impl<'a> Story<'a> {
     /// The same by kind of decision.
     pub fn kinds(&self, family: &str) -> Vec<(String, String)> {
         self.scenario.kinds.iter().map(|kind| (self.scenario.called(&kind.name), metric_id(family, &kind.name))).collect()
+    }
+
+    /// Returns the timeline of changes, under the names that people call them.
+    pub fn timeline(&self) -> Vec<Milestone> {
+        let first_days = |id: &str| self.summary(id).map(|days| (days.n, [days.q05, days.q50, days.q95]));
+        let called = |milestone: Milestone| Milestone { change: self.scenario.called(&milestone.change), ..milestone };
+        timeline(self.scenario, self.runs.ok, first_days).into_iter().map(called).collect()
     }
 
     /// What stands above and below its pictures.

@@ -5,6 +5,7 @@ use super::canvas::{Anchor, Canvas};
 use super::labels::shortened;
 use super::over_time::{TimeAxes, empty_reason, last_day};
 use super::panel::{self, Y_MARGIN};
+use super::phases::{self, Mark};
 use super::ribbon;
 use super::style::{GREY, NAME, NOTE, SMALL, THIN};
 use crate::folder::Date;
@@ -27,6 +28,8 @@ pub struct Multiple<'d> {
     pub label: String,
     /// Its values.
     pub dates: &'d [Date],
+    /// The changes that are marked in it.
+    pub marks: Vec<Mark>,
 }
 
 /// Height that `n` of them take, points.
@@ -50,10 +53,12 @@ pub fn draw(canvas: &mut Canvas, room: Frame, all: &[Multiple], why: &str) {
     let columns = columns(shown.len(), MAX_COLUMNS);
     let wide = (room.right - room.left - Y_MARGIN + COLUMN_GAP) / columns as f64 - COLUMN_GAP;
     let labels: Vec<&str> = shown.iter().map(|one| one.label.as_str()).collect();
+    // All panels keep the same scale, also those without marks.
+    let strip = shown.iter().map(|one| phases::height(&one.marks)).fold(0.0, f64::max);
     for (idx, (one, label)) in shown.iter().zip(shortened(&labels, wide, NAME)).enumerate() {
         let left = room.left + Y_MARGIN + (idx % columns) as f64 * (wide + COLUMN_GAP);
         let top = room.top + (idx / columns) as f64 * (TITLE_HEIGHT + PLOT_HEIGHT + ROW_GAP) + TITLE_HEIGHT;
-        let frame = Frame { left, top, right: left + wide, bottom: top + PLOT_HEIGHT };
+        let frame = Frame { left, top: top + strip, right: left + wide, bottom: top + PLOT_HEIGHT };
         canvas.text(&label, (left, top - TITLE_HEIGHT), Anchor::Left, NAME);
         let ground = TimeAxes::new(frame, last, up);
         let has_below = idx + columns < shown.len();
@@ -61,6 +66,7 @@ pub fn draw(canvas: &mut Canvas, room: Frame, all: &[Multiple], why: &str) {
         if one.dates.iter().all(|date| date.mean.is_none()) {
             canvas.text("no value", (left + wide / 2.0, top + PLOT_HEIGHT / 2.0 - SMALL), Anchor::Middle, NOTE);
         }
+        phases::draw(canvas, &ground, &one.marks);
         ribbon::draw_bands(canvas, &ground, one.dates);
     }
 }

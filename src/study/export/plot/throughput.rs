@@ -7,6 +7,7 @@ use super::interval_rows::{self, Span, ValueAxis};
 use super::legend;
 use super::number::Notation;
 use super::panel::{self, Y_MARGIN, add_heading};
+use super::phases::{self, Mark};
 use super::ribbon;
 use super::scenario_page::Page;
 use super::style::{BLUE, RED};
@@ -28,7 +29,9 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
     // Where nobody works, as in a foundation that only gives, it would be a line at 0.
     let works = story.series(DELIVERED_VALUE_METRIC).iter().any(|date| date.mean.is_some_and(|mean| mean.abs() > 0.0));
     let over: Vec<_> = [decided].into_iter().chain(works.then_some(delivered)).collect();
-    Page {
+    let timeline = story.timeline();
+    let marks = phases::marks(&timeline);
+    let page = Page {
         finding: titles::throughput(story),
         subject: "how much gets decided and done, and how fast",
         signs: legend::ALL.to_vec(),
@@ -36,9 +39,14 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
             "Delays are those of decisions made, in the runs that made any of the kind; what still waits is in the picture of \
                 delays and errors."
                 .to_owned(),
-        rows: over.iter().map(|_| PLOT_HEIGHT).chain([interval_rows::height(n_kinds)]).map(panel::row).collect(),
+        rows: over
+            .iter()
+            .map(|_| PLOT_HEIGHT + phases::height(&marks))
+            .chain([interval_rows::height(n_kinds)])
+            .map(panel::row)
+            .collect(),
         draw: Box::new(move |canvas, rows| {
-            over.iter().zip(rows).for_each(|(panel, row)| draw_series_panel(canvas, *row, story, *panel));
+            over.iter().zip(rows).for_each(|(panel, row)| draw_series_panel(canvas, *row, story, *panel, &marks));
             let note = "half of the decisions of a kind take no longer than";
             let room = add_heading(canvas, rows[over.len()], "Which decisions take longest?", note);
             let span = |(label, id): (String, String)| Span { label, summary: story.summary(&id).copied(), inks: [RED, BLUE] };
@@ -47,10 +55,17 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
             let across = ValueAxis { measure: Notation::DAYS, unit: "", what, why: "no decision in any run" };
             interval_rows::draw(canvas, room, &spans, &across);
         }),
-    }
+    };
+    phases::with_key(page, &timeline)
 }
 
-fn draw_series_panel(canvas: &mut Canvas, room: Frame, story: &Story, (question, note, id, why): (&str, &str, &str, &str)) {
+fn draw_series_panel(
+    canvas: &mut Canvas,
+    room: Frame,
+    story: &Story,
+    (question, note, id, why): (&str, &str, &str, &str),
+    marks: &[Mark],
+) {
     let room = add_heading(canvas, room, question, note);
-    ribbon::draw(canvas, Frame { left: room.left + Y_MARGIN, ..room }, story.series(id), None, why);
+    ribbon::draw_with_marks(canvas, Frame { left: room.left + Y_MARGIN, ..room }, story.series(id), None, why, marks);
 }

@@ -58,6 +58,10 @@ pub fn money(story: &Story) -> Option<String> {
 /// How many leave.
 pub fn people(story: &Story) -> Option<String> {
     let (exits, all) = (story.summary("exits")?.mean, story.scenario.groups.iter().map(|group| group.count).sum::<u32>());
+    if let Some(joined) = story.summary("joined") {
+        let [joined, exits] = [joined.mean, exits].map(short);
+        return Some(format!("On average {joined} people and organisations join, and {exits} leave other than by turnover"));
+    }
     Some(if exits > 0.0 {
         format!("Of {all} people and organisations {} leave, on average", short(exits))
     } else {

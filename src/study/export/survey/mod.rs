@@ -69,6 +69,8 @@ pub struct Survey {
     pub metrics: Vec<Response>,
     /// Two of them against each other, if that was asked for.
     pub front: Option<Front>,
+    /// By setting, the changes in the order in which they typically begin; empty where nothing is drawn over time.
+    pub timelines: Vec<Vec<folkmoot_model::metrics::Milestone>>,
 }
 
 impl Survey {

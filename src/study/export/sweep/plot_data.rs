@@ -31,6 +31,7 @@ impl Survey {
             settings: shown_settings(&told.settings.cells),
             metrics: plan.reported.iter().zip(&told.sights).map(seen).collect(),
             front: None,
+            timelines: Vec::new(),
         }
     }
 }

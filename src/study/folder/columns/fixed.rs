@@ -169,6 +169,29 @@ pub const OF_CONTRASTS: &[Definition] = &[
     note_column("near", "Whether the setting is within the indifference zone of the best, at 95 % confidence: `yes` or `no`."),
 ];
 
+/// The recovery from the changes that the question is about.
+pub const OF_RECOVERY: &[Definition] = &[
+    METRIC_ID_COLUMN,
+    note_column(
+        "status",
+        "`recovered`, `not_recovered`, `unclear` (too few or too short runs to tell), `within_noise` (no significant gap) or \
+         `never_began`.",
+    ),
+    statistic("n", COUNT, "Pairs of runs, with and without the change, in which it began; of the first 1 000 replicates."),
+    statistic(
+        "recovery_days",
+        DAYS_UNIT_RANGE,
+        "Time from the beginning of the change until the mean gap stays below a tenth of its peak; empty unless `recovered`.",
+    ),
+    statistic(
+        "peak_gap",
+        DELTA_UNIT_RANGE,
+        "Mean gap, with the change less without it, on the day on which it is largest in size.",
+    ),
+    statistic("final_gap", DELTA_UNIT_RANGE, "Mean gap after `followed_days`."),
+    statistic("followed_days", DAYS_UNIT_RANGE, "Time after the beginning of the change that at least half of the pairs reach."),
+];
+
 /// Runs without the rule that the question is about, against those with it.
 pub const OF_WITHOUT: &[Definition] = &[
     note_column("a", "`without`: the runs without the rule under study."),

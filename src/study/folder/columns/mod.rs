@@ -2,11 +2,12 @@
 
 pub(super) mod fixed;
 
+pub(crate) use fixed::OF_RECOVERY;
 pub use fixed::{
     OF_BOXES, OF_CONTRASTS, OF_PEELING, OF_RUNS, OF_SERIES, OF_STAGES, OF_SUMMARY, OF_WITHOUT, OF_WORST, column_names,
 };
 
-use super::file_names::{RAW, RUNS, SERIES, TIMING};
+use super::file_names::{RAW, RECOVERY, RUNS, SERIES, TIMING};
 use super::{CONTRASTS, POINTS, SEED, SETTINGS, STAGES, SUMMARY, WITHOUT, table};
 use crate::plan::{AxisHead, Plan, Role};
 use fixed::{COUNT, Definition, OF_RAW, OF_TIMING};
@@ -85,6 +86,9 @@ pub(crate) fn run_columns_csv(scenario: &Scenario, columns: &[Column], raw: bool
     rows.extend(fixed_column_rows(STAGES, OF_STAGES).chain(StageCounts::COLUMNS.iter().map(count)));
     if !scenario.without.is_empty() {
         rows.extend(fixed_column_rows(WITHOUT, OF_WITHOUT));
+    }
+    if !scenario.changes_under_study().is_empty() {
+        rows.extend(fixed_column_rows(RECOVERY, OF_RECOVERY));
     }
     rows.extend(columns.iter().map(metric_row));
     if raw {

@@ -1,0 +1,42 @@
+//! The timeline of a scenario's changes over many runs: how many runs reach each, and when.
+
+use super::evolution::{BEGAN_DAY, own_changes};
+use crate::scenario::Scenario;
+use serde::Serialize;
+
+/// The start of the id of a change's first day.
+pub const BEGAN_DAY_OF: &str = "began_day_";
+
+/// A change in the timeline.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct Milestone {
+    /// Name of the change.
+    pub change: String,
+    /// Share of the runs in which it began, 0 to 1.
+    pub share_of_runs: f64,
+    /// Median of the days on which it first began; `None` if it never did.
+    pub median_day: Option<f64>,
+    /// The 5 % and 95 % quantiles of those days.
+    pub day_range: Option<[f64; 2]>,
+}
+
+/// Returns the changes that are not switched off, in the order in which they typically begin; those that never did come last.
+///
+/// `first_days` takes the id of a change's `began_day_<change>`. It returns how many of the `n_runs` have a value, with the 5 %, 50 %
+/// and 95 % quantiles of those values.
+pub fn timeline(scenario: &Scenario, n_runs: u64, first_days: impl Fn(&str) -> Option<(usize, [f64; 3])>) -> Vec<Milestone> {
+    let milestone = |name: &String| {
+        let (n, days) = first_days(&BEGAN_DAY.column_id(name)).unzip();
+        Milestone {
+            change: name.clone(),
+            share_of_runs: n.unwrap_or(0) as f64 / n_runs.max(1) as f64,
+            median_day: days.map(|[_, median, _]| median),
+            day_range: days.map(|[early, _, late]| [early, late]),
+        }
+    };
+    let changes = own_changes(scenario).filter(|(_, change)| !change.never);
+    let mut milestones: Vec<Milestone> = changes.map(|(_, change)| milestone(&change.name)).collect();
+    let day = |milestone: &Milestone| milestone.median_day.unwrap_or(f64::INFINITY);
+    milestones.sort_by(|one, other| day(one).total_cmp(&day(other)));
+    milestones
+}
