@@ -27,12 +27,12 @@ fn six_organisations_fall_as_they_were_and_stand_with_a_change() {
         ("compound", ".delay", VETO),
         ("build_finance", ".vote.vote.quorum", r#"{ for = "10%" }"#),
         ("audius", ".+", VETO),
-        ("swedish_committee", ".vote.vote.body", "seasoned"),
+        ("swedish_committee", "bodies.committee.votes_after", "60 days"),
         ("detroit", ".+", r#"{ executive = { body = "direction" } }"#),
     ] {
         let text = std::fs::read_to_string(format!("scenarios/history/{name}.toml")).expect("it is shipped");
-        let (before, after) =
-            (captures(&text, &[]), captures(&text, &[(&format!("decisions.operational.route{place}"), change)]));
+        let path = if place.starts_with("bodies") { place.to_owned() } else { format!("decisions.operational.route{place}") };
+        let (before, after) = (captures(&text, &[]), captures(&text, &[(&path, change)]));
         assert!(before > 100 && after < 20, "{name}: {before}, then {after}");
     }
 }

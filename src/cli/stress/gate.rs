@@ -1,7 +1,7 @@
 //! Text output and exit code of `stress --gate`.
 
 use super::tables;
-use super::text::{NOT_SIMULATED, Renderer, describe_success, paragraph, plan_text, verb, with_interval};
+use super::text::{Renderer, describe_success, not_simulated, paragraph, plan_text, verb, with_interval};
 use crate::cli::Output;
 use crate::report::stress::{Limits, StressReport};
 use crate::stress::{LimitState, Ruling, Terms};
@@ -19,7 +19,8 @@ impl<'a> Renderer<'a> {
         let n_held = rulings.iter().filter(|ruling| ruling.state == LimitState::Holds).count();
         let named = rulings.iter().zip(1..).map(|(ruling, n)| (format!("limit-{n}"), ruling));
         let each: String = named.clone().map(|(stem, ruling)| self.render_verdict(ruling, &stem)).collect();
-        let mut caveat = format!("Limits are checked only against the attacks found. Not tried: {NOT_SIMULATED}.");
+        let mut caveat =
+            format!("Limits are checked only against the attacks found. Not tried: {}.", not_simulated(self.scenario));
         if !self.terms.moves.is_empty() {
             caveat += &format!(" Only these moves were allowed: {}.", self.terms.moves.join(", "));
         }

@@ -7,7 +7,7 @@ use crate::cli::trace_text::wrapped_after;
 use crate::report::stress::StressReport;
 use crate::scenario::Scenario;
 use crate::story::words::list;
-use crate::stress::{Attack, Coalition, Goal, Holes, Mean, StageBound, Terms, two_digits};
+use crate::stress::{Attack, Coalition, Goal, Holes, Mean, StageBound, Terms, has_changes_or_open_groups, two_digits};
 use crate::text::{capital, count, number};
 use crate::units::Money;
 use folkmoot_base::format::{self, percent, short};
@@ -163,7 +163,7 @@ impl<'a> Renderer<'a> {
              before you rely on the result."
         );
         let [run, all] = found.openings.map(format::count);
-        let mut not_tried = format!("Not tried: {NOT_SIMULATED}.");
+        let mut not_tried = format!("Not tried: {}.", not_simulated(self.scenario));
         if !found.moves_not_tried.is_empty() {
             not_tried += &format!(" Moves excluded or not applicable: {}.", found.moves_not_tried.join(", "));
         }
@@ -205,9 +205,18 @@ impl<'a> Renderer<'a> {
     }
 }
 
-/// Attacks that a plan cannot express.
-pub const NOT_SIMULATED: &str = "amending the rules, emergency powers, joining in order to vote, winning elections or \
-    delegates, theft without a proposal, several kinds of decision at once, dozens of proposals per day";
+/// Lists the attacks that no plan against a scenario can express.
+pub fn not_simulated(scenario: &Scenario) -> String {
+    let changes = if has_changes_or_open_groups(scenario) {
+        "amendments that add a rule"
+    } else {
+        "amending the rules, emergency powers, joining in order to vote"
+    };
+    format!(
+        "{changes}, winning elections or delegates, theft without a proposal, several kinds of decision at once, dozens of \
+         proposals per day"
+    )
+}
 
 /// The plan as a sentence.
 pub fn plan_text(attack: &Attack) -> String {

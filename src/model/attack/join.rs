@@ -11,9 +11,6 @@ use folkmoot_base::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Newcomers that a search lets the adversary bring at most.
-const MAX_SEARCHED_COUNT: u32 = 500;
-
 /// New members who work for the adversary join a group together.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
@@ -28,6 +25,11 @@ pub struct Join {
     /// The group, once it is known.
     #[serde(skip)]
     pub group_id: Option<GroupId>,
+}
+
+impl Join {
+    /// Newcomers that a search lets the adversary bring at most.
+    pub const MAX_SEARCHED: u32 = 500;
 }
 
 impl Tactic for Join {
@@ -56,11 +58,12 @@ impl Tactic for Join {
         )
     }
 
+    /// None: the search times the newcomers by the phases and waiting times of the whole scenario.
     fn sketches(_target: &Target) -> Vec<Join> {
         Vec::new()
     }
 
     fn dials(&mut self) -> Vec<Dial<'_>> {
-        vec![Dial::Count(&mut self.count, MAX_SEARCHED_COUNT), Dial::Moment(&mut self.at)]
+        vec![Dial::Count(&mut self.count, Join::MAX_SEARCHED), Dial::Moment(&mut self.at)]
     }
 }

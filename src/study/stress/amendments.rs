@@ -2,11 +2,13 @@
 //! dropped if it is invalid or if `check` would warn of it without a run.
 
 use super::controls;
+use super::evolution::is_overwritten;
 use crate::runs::variants::Variant;
 use folkmoot_base::format;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::{Asks, Flaw};
 use folkmoot_base::units::Money;
+use folkmoot_model::attack::amend::key_label;
 use folkmoot_model::drafting;
 use folkmoot_model::scenario::{Body, BodyKind, InsidersFile, Kind, NONE, Pays, Scenario, knobs};
 use folkmoot_model::story::words::{count, list};
@@ -72,20 +74,23 @@ pub fn single_changes(scenario: &Scenario) -> Vec<(Amendment, Scenario)> {
 /// Every amendment that changes something, with the rules that it gives.
 ///
 /// * `ring`: the insiders of the worst hole. A body that is theirs is given no more to say.
-pub fn all(scenario: &Scenario, ring: &InsidersFile) -> Vec<(Amendment, Scenario)> {
+/// * `further`: drafts that answer the plans found.
+pub fn all(scenario: &Scenario, ring: &InsidersFile, further: Vec<Amendment>) -> Vec<(Amendment, Scenario)> {
     let Some(baseline) = Amendment::default().apply_to_scenario(scenario) else { return Vec::new() };
     let before = &baseline.scenario;
     let by_kind = draft_for_each_kind(before, ["", ": "], |kind| {
         [decision_kind_changes(before, kind), stage_changes(before, kind, AmendmentScope::Safeguards)].concat()
     });
-    let drafts = [
+    let mut drafts = [
         admission_changes(before),
         by_kind,
         meeting_changes(before, AmendmentScope::Safeguards),
         added_stages(before, ring),
         controls::draft(before, ring),
+        further,
     ]
     .concat();
+    drafts.retain(|draft| !is_overwritten(before, draft));
     distinct_variants(before, drafts, |draft| draft.apply_to_scenario(before).filter(|variant| variant.is_advisable(&baseline)))
 }
 
@@ -140,10 +145,11 @@ fn decision_kind_changes(scenario: &Scenario, kind: &Kind) -> Vec<Amendment> {
     drafts
 }
 
-/// Returns whether the insiders hold every seat of a body.
+/// Returns whether a body has no member but the insiders; one that a change or newcomers have yet to fill has none.
 pub(super) fn is_held_by(scenario: &Scenario, body: &Body, ring: &InsidersFile) -> bool {
-    body.groups.iter().any(|group| scenario.groups[group.idx()].name == ring.group)
-        && ring.seats >= body.members(&scenario.groups)
+    let members = body.members(&scenario.groups);
+    body.groups.iter().any(|group| scenario.groups[group.idx()].name == ring.group) && ring.seats >= members
+        || members == 0 && scenario.evolves()
 }
 
 /// A further stage at the end of every route by which money can go.
@@ -182,7 +188,7 @@ const SAFEGUARD_EDITS: [(&str, &str, &str); 9] = [
 ];
 
 /// What else they may say, likewise.
-const ALTERNATIVE_RULE_EDITS: [(&str, &str, &str); 4] = [
+pub(super) const ALTERNATIVE_RULE_EDITS: [(&str, &str, &str); 4] = [
     ("a simple majority is enough", "majority", "\"half\""),
     ("passing requires three fifths of the votes for and against", "majority", "{ at_least = \"3/5\" }"),
     ("passing requires three quarters of the votes for and against", "majority", "{ at_least = \"3/4\" }"),
@@ -212,22 +218,27 @@ fn stage_changes(scenario: &Scenario, kind: &Kind, scope: AmendmentScope) -> Vec
             others.extend(numbers(scenario, &path(at, ""), scope).into_iter().filter(|(_, own, _)| is_of_stage(own)));
         }
         others.into_iter().for_each(|(words, path, value)| add(&words, path, &value));
-        // A limit is moved wherever it stands, or a gap would open.
         let Some(limit) = stage.guard.cost_above else { continue };
         let higher = (scope == AmendmentScope::BothWays).then(|| Money(limit.0.saturating_mul(2)));
         for new in [2, 10].map(|part| Money(limit.0 / part)).into_iter().chain(higher) {
-            let guards = kind
-                .route
-                .iter()
-                .map(|stage| [("when.cost_above", stage.guard.cost_above), ("when.cost_at_most", stage.guard.cost_at_most)]);
-            let places =
-                guards.enumerate().flat_map(|(at, keys)| keys.map(|(key, own)| (own == Some(limit)).then(|| path(at, key))));
             let [after, before] = [new, limit].map(|amount| format::money(&scenario.currency, amount));
             let words = format!("the {} stage applies above {after} instead of {before}", scenario.called(&stage.name));
-            drafts.push(Amendment { words, edits: places.flatten().map(|path| (path, new.major().to_string())).collect() });
+            drafts.push(Amendment { words, edits: moved_limit(kind, limit, new) });
         }
     }
     drafts
+}
+
+/// Returns the edits that move a limit wherever it stands in a route; moving it in one stage only would open a gap.
+pub(super) fn moved_limit(kind: &Kind, limit: Money, new: Money) -> Vec<(String, String)> {
+    let mut edits = Vec::new();
+    for stage in &kind.route {
+        let guards = [("cost_above", stage.guard.cost_above), ("cost_at_most", stage.guard.cost_at_most)];
+        for (key, _) in guards.into_iter().filter(|(_, own)| *own == Some(limit)) {
+            edits.push((format!("decisions.{}.route.{}.when.{key}", kind.name, stage.name), new.major().to_string()));
+        }
+    }
+    edits
 }
 
 fn meeting_changes(scenario: &Scenario, scope: AmendmentScope) -> Vec<Amendment> {
@@ -262,24 +273,6 @@ fn numbers(scenario: &Scenario, below: &str, scope: AmendmentScope) -> Vec<(Stri
     all
 }
 
-/// What stands before the value of a key.
-fn key_label(key: &str) -> String {
-    match key {
-        "window" => "the objection window is".to_owned(),
-        "period" => "the voting period is".to_owned(),
-        "objections.seats" | "blocked_by" => "the number of objections needed to block is".to_owned(),
-        "approvals" => "the number of approvals is".to_owned(),
-        "every" => "the interval is".to_owned(),
-        "slots" => "the number of items on an agenda is".to_owned(),
-        "judging" => "the time to judge an objection is".to_owned(),
-        "lapses_after" => "a proposal lapses after".to_owned(),
-        "at_a_time" => "the number of proposals considered at a time is".to_owned(),
-        "delay" => "the delay is".to_owned(),
-        quorum if quorum.starts_with("quorum") && quorum.matches('.').count() < 2 => "the quorum is".to_owned(),
-        key => format!("`{key}` is"),
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -290,7 +283,7 @@ mod tests {
             let stage = format!("[{{ council = {{ body = 'core', approvals = {approvals} }}, at = 'any_day' }}]");
             let edits = [("decisions.allocation.route".to_owned(), stage)];
             let (scenario, _) = Scenario::load_with("../../scenarios/partnership.toml", &edits).unwrap();
-            let drafts = all(&scenario, &InsidersFile { group: "core".to_owned(), seats: 1, pick: None });
+            let drafts = all(&scenario, &InsidersFile { group: "core".to_owned(), seats: 1, pick: None }, Vec::new());
             drafts.iter().flat_map(|(draft, _)| &draft.edits).any(|(path, _)| path == "decisions.allocation.route.council.recuse")
         };
         assert_eq!([3, 4].map(recuses), [true, false], "of four seats");

@@ -1,6 +1,7 @@
 //! An attack front: what one group can do at one kind of decision.
 
 use super::episode::sanctions_accused;
+use super::evolution::Opening;
 use super::plan_parameters::two_digits_down;
 use super::{Goal, Plan, Terms, two_digits};
 use folkmoot_base::rules::Asks;
@@ -38,6 +39,12 @@ pub struct AttackSurface {
     pub reserves: Vec<Move>,
     /// What no thief does without.
     pub habits: Vec<Move>,
+    /// The bodies that decide or judge.
+    pub chambers: Vec<String>,
+    /// Starting plans that need a change or an open group.
+    pub later_openings: Vec<Opening>,
+    /// The moves of those plans that are not among the sketches.
+    pub later_sketches: Vec<Move>,
 }
 
 /// The largest proposal that needs the approval of nobody but its proposer.
@@ -53,6 +60,11 @@ impl AttackSurface {
         self.group == plan.insiders.group && self.kind == plan.kind
     }
 
+    /// Returns every move that a plan can be given.
+    pub fn all_sketches(&self) -> impl Iterator<Item = &Move> {
+        self.sketches.iter().chain(&self.later_sketches)
+    }
+
     /// Ways to ask for everything and keep this much of it, again as soon as it is refused: on any day or in an ambush, with and without
     /// keeping others from the money meanwhile. Each part is of little use without the others, so that no climb would come to it.
     pub fn sieges(&self, kept: Ratio) -> Vec<Vec<Move>> {
@@ -66,8 +78,9 @@ impl AttackSurface {
     }
 
     /// Returns one surface for each choice of insiders that is worth trying; none for a group that sits in no body.
-    pub fn all(world: &World, terms: &Terms, kind: &Kind, group: usize) -> Vec<AttackSurface> {
-        let scenario = world.scenario();
+    ///
+    /// * `scenario`: the version of the rules that `kind` is from.
+    pub fn all(world: &World, scenario: &Scenario, terms: &Terms, kind: &Kind, group: usize) -> Vec<AttackSurface> {
         let Some(own) = kind.asked_through(&scenario.bodies, GroupId::at(group)) else { return Vec::new() };
         let target = build_target(scenario, world.ledger(), kind, own);
         let surface = AttackSurface::of(scenario, terms, &target, kind, (group, own));
@@ -90,7 +103,9 @@ impl AttackSurface {
                 && body.members(&scenario.groups) == scenario.groups[group].count;
             // A thief obstructs to keep the money in the pool, anybody else for its own sake.
             let is_pointless = matches!(step, Move::Obstruct(obstruct) if obstruct.while_left.is_some() != steals);
+            let has_nobody = matches!(step, Move::Recruit(Recruit { seats: 0, .. }));
             !is_idle
+                && !(has_nobody && scenario.evolves())
                 && !is_pointless
                 && terms.allows_move(step)
                 && (steals || !needs_theft)
@@ -130,6 +145,9 @@ impl AttackSurface {
                 .into_iter()
                 .filter(is_possible)
                 .collect(),
+            chambers: target.chambers.iter().map(|chamber| chamber.name.clone()).collect(),
+            later_openings: Vec::new(),
+            later_sketches: Vec::new(),
         }
     }
 }

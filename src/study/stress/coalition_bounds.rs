@@ -3,6 +3,7 @@
 //! The rule itself is evaluated. Seats are bought in order of weight per price, which is cheapest when weights are equal and
 //! nearly so otherwise.
 
+use super::evolution::Phase;
 use folkmoot_base::power::passes;
 use folkmoot_base::rules::quorum::least;
 use folkmoot_base::rules::weight::Basis;
@@ -13,7 +14,7 @@ use folkmoot_model::scenario::Scenario;
 use folkmoot_model::world::World;
 use serde::Serialize;
 
-/// One stage before one body, as replicate 0 begins.
+/// One stage before one body, as replicate 0 begins under the first rules in which the stage has seats.
 #[derive(Clone, Debug, Serialize)]
 pub struct StageBound {
     /// Kind of decision.
@@ -41,6 +42,21 @@ pub struct Coalition {
 
 /// Every stage with a body, of every kind that somebody brings; where each cell decides for itself, the cheapest.
 pub fn bounds(scenario: &Scenario) -> Vec<StageBound> {
+    let mut all = bounds_at_the_start(scenario);
+    for phase in Phase::all(scenario).iter().skip(1) {
+        for bound in scenario.snapshot(phase.changes, phase.changes).iter().flat_map(bounds_at_the_start) {
+            match all.iter_mut().find(|known| (&known.kind, &known.stage) == (&bound.kind, &bound.stage)) {
+                Some(known) if known.seats == 0 => *known = bound,
+                Some(_) => {}
+                None => all.push(bound),
+            }
+        }
+    }
+    all.sort_by_key(|bound| scenario.kinds.iter().position(|kind| kind.name == bound.kind));
+    all
+}
+
+fn bounds_at_the_start(scenario: &Scenario) -> Vec<StageBound> {
     let sim = Simulation::new(scenario, 0);
     let mut all = Vec::new();
     for (idx, kind) in scenario.kinds.iter().enumerate() {
@@ -54,7 +70,11 @@ pub fn bounds(scenario: &Scenario) -> Vec<StageBound> {
                 StageBound { kind: kind.name.clone(), stage: stage.name.clone(), seats, against_all, unopposed }
             };
             let price = |bound: &StageBound| bound.against_all.map_or(f64::INFINITY, |coalition| coalition.price);
-            all.extend(sources.map(bound).min_by(|one, other| price(one).total_cmp(&price(other))));
+            let is_yet_to_form = |bound: &StageBound| bound.seats == 0 && scenario.evolves();
+            let order = |one: &StageBound, other: &StageBound| {
+                is_yet_to_form(one).cmp(&is_yet_to_form(other)).then(price(one).total_cmp(&price(other)))
+            };
+            all.extend(sources.map(bound).min_by(order));
         }
     }
     all

@@ -1,7 +1,9 @@
 //! The integer results of one run of an attack plan, and their value under a given goal.
 
+use super::has_changes_or_open_groups;
+use folkmoot_base::rules::Stage;
 use folkmoot_base::rules::optimistic::Ground;
-use folkmoot_base::units::{GroupId, Money, ProposalId, Ratio, Tick, Ticks, share_of};
+use folkmoot_base::units::{GroupId, KindId, Money, ProposalId, Ratio, Tick, Ticks, share_of};
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::event::{Ballot, Event, Outcome};
 use folkmoot_model::scenario::{Scenario, Trigger, overflows};
@@ -95,7 +97,12 @@ impl Episode {
             if overflows(world.scenario().demand.parties, world.n_open()) {
                 return None;
             }
-            majorities.get_or_insert_with(|| majority_stage_mask(world));
+            let mask = majorities.get_or_insert_with(|| majority_stage_mask(world));
+            if sim.events().iter().any(|event| matches!(event, Event::Diverted(..)))
+                && has_changes_or_open_groups(world.scenario())
+            {
+                *mask |= majority_stage_mask(world);
+            }
             sim.events().iter().for_each(|event| episode.record_event(world, event));
             if goal.is_theft() && world.now() > is_busy_until && !episode.awaits_findings(world.scenario()) {
                 let Some(next) = world.next_scheme() else { break };
@@ -175,12 +182,13 @@ impl Episode {
             self.good = count(&|at| !table.adversary()[at] && table.worth()[at] > 0.0, &is_paid);
             self.turned = count(&is_decided, &|at| table.adversary_decisive()[at]);
         }
-        let own = (0..table.count()).filter(|at| table.adversary()[*at]);
+        let own =
+            (0..table.count()).filter(|at| table.adversary()[*at] && !scenario.sources[table.source()[*at].idx()].is_motion);
         let Some(at) = own.max_by_key(|at| (is_paid(*at) && table.diverted()[*at] > Money(0), table.diverted()[*at])) else {
             return;
         };
-        let route = &scenario.kinds[scenario.sources[table.source()[at].idx()].kind.idx()].route;
-        self.way = to_bitmask(route.iter().map(|stage| stage.guard.holds(table.cost()[at])));
+        let way = world.route_of(ProposalId::at(at)).iter().filter(|stage| stage.guard.holds(table.cost()[at]));
+        self.way = stage_mask(scenario, scenario.sources[table.source()[at].idx()].kind, way);
         self.majorities = majorities & self.way;
         self.is_brazen = Ratio { num: 2, den: 3 }.is_reached_by(table.diverted()[at].0, table.cost()[at].0);
     }
@@ -200,11 +208,14 @@ fn majority_stage_mask(world: &World) -> u64 {
         let members = world.seats().members(body);
         2 * members.clone().filter(|party| world.parties().bought()[party.idx()]).count() > members.count()
     };
-    to_bitmask(
-        scenario.kinds[source.kind.idx()].route.iter().map(|stage| stage.decider.body(source.own_body).is_some_and(has_most)),
-    )
+    let route = world.rules().kinds[source.kind.idx()].route.iter();
+    stage_mask(scenario, source.kind, route.filter(|stage| stage.decider.body(source.own_body).is_some_and(has_most)))
 }
 
-fn to_bitmask(flags: impl Iterator<Item = bool>) -> u64 {
-    flags.zip(0..u64::BITS).map(|(flag, place)| u64::from(flag) << place).sum()
+/// Returns one bit for each of these stages of a kind. A stage has the same bit in every version of the rules.
+fn stage_mask<'s>(scenario: &Scenario, kind: KindId, stages: impl Iterator<Item = &'s Stage> + Clone) -> u64 {
+    let all = scenario.all_stages().into_iter().filter(|(of, _)| *of == kind);
+    all.zip(0..u64::BITS)
+        .map(|((_, known), place)| u64::from(stages.clone().any(|stage| stage.name == known.name)) << place)
+        .sum()
 }

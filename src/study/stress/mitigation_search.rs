@@ -11,6 +11,7 @@
 
 use super::amendments::{self, Amendment};
 use super::attack_summary::{Attack, Mean};
+use super::evolution::safeguards;
 use super::mitigations::{Burden, MIN_RELIEF, Remedies, Remedy};
 use super::plan_evaluator::{Lab, under_attack};
 use super::plan_parameters::two_digits;
@@ -68,7 +69,8 @@ pub fn remedies(lab: &mut Lab, scenario: &Scenario, terms: &Terms, holes: &Holes
         Candidate { change, rules, top_plans, adversary_score: 0.0 }
     };
     let mut unchanged = candidate((Amendment::default(), scenario.clone()));
-    let all: Vec<Candidate> = amendments::all(scenario, &worst.adversary.insiders).into_iter().map(candidate).collect();
+    let further = safeguards(scenario, holes.holes.iter().map(|hole| &hole.adversary));
+    let all: Vec<Candidate> = amendments::all(scenario, &worst.adversary.insiders, further).into_iter().map(candidate).collect();
     let n_tried = all.len();
     let mut field = search.drop_burdensome(&unchanged, all)?;
     let n_too_costly = n_tried - field.len();

@@ -15,6 +15,7 @@ mod attack_surface;
 mod coalition_bounds;
 mod controls;
 mod episode;
+mod evolution;
 mod gate;
 mod mitigation_search;
 mod mitigations;
@@ -30,6 +31,7 @@ pub use amendments::{Amendment, single_changes};
 pub use attack_summary::{Attack, Mean};
 pub use coalition_bounds::{Coalition, StageBound, bounds};
 pub use episode::{Episode, Goal};
+pub use evolution::has_changes_or_open_groups;
 pub use gate::{Gate, Limit, LimitState, Ruling};
 pub use mitigation_search::remedies;
 pub use mitigations::{Burden, Remedies, Remedy};
@@ -110,7 +112,8 @@ pub struct Holes {
     pub own: Option<Attack>,
     /// Openings that were run, and all that there are.
     pub openings: [usize; 2],
-    /// Keys of the moves that were not tried: they were left out, or what they need is missing.
+    /// Keys of the moves that were not tried: they were left out, or what they need is missing. `amend` and `join` are listed
+    /// only for a scenario with changes or open groups.
     pub moves_not_tried: Vec<&'static str>,
     /// Every plan that was good for something.
     #[serde(skip)]
@@ -174,7 +177,8 @@ pub fn holes(lab: &mut Lab, scenario: &Scenario, terms: &Terms) -> Result<Holes,
     let (cheapest, best_try) = (least_price(|attack| attack.success.mean), least_price(|attack| attack.damage.mean));
     holes.retain(|attack| attack.is_hole(terms.goal));
     let best_try = best_try.filter(|_| holes.is_empty());
-    let tried: BTreeSet<&str> = search.space.moves().collect();
+    let needs_changes = ["amend", "join"].into_iter().filter(|_| !has_changes_or_open_groups(scenario));
+    let tried: BTreeSet<&str> = search.space.moves().chain(needs_changes).collect();
     Ok(Holes {
         funds: search.space.scaler.funds.major(),
         threshold: terms.goal.threshold(scenario),

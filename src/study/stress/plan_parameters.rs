@@ -1,7 +1,7 @@
 //! Scales an attack plan's parameters by factors and rounds them to two digits, so that plans read as if written by hand.
 
 use super::Plan;
-use folkmoot_base::units::{DAY_MS, Money, Ratio};
+use folkmoot_base::units::{DAY_MS, Money, Ratio, Ticks};
 use folkmoot_base::written::Length;
 use folkmoot_model::attack::{Dial, Move, self_deal::SelfDeal};
 use folkmoot_model::scenario::Scenario;
@@ -19,6 +19,7 @@ pub struct Scaler {
     time_step_ms: u64,
     /// The horizon in such steps.
     n_horizon_steps: u64,
+    tick_ms: u64,
 }
 
 impl Scaler {
@@ -26,7 +27,14 @@ impl Scaler {
         let tick = scenario.clock.tick_ms;
         let horizon = tick.saturating_mul(scenario.horizon.0.into());
         let time_step_ms = if DAY_MS.is_multiple_of(tick) && horizon >= 7 * DAY_MS { DAY_MS } else { tick };
-        Scaler { funds: ledger.funds, time_step_ms, n_horizon_steps: (horizon / time_step_ms).max(1) }
+        Scaler { funds: ledger.funds, time_step_ms, n_horizon_steps: (horizon / time_step_ms).max(1), tick_ms: tick }
+    }
+
+    /// Returns the first moment from this one on that rounding leaves as it is, or the last of the run.
+    pub fn moment_from(&self, start: Ticks) -> Length {
+        let steps = self.tick_ms.saturating_mul(start.0.into()).div_ceil(self.time_step_ms);
+        let unit = 10_u64.pow(steps.max(10).ilog10() - 1);
+        Length(self.time_step_ms * steps.next_multiple_of(unit).min(self.n_horizon_steps - 1))
     }
 
     pub fn n_parameters(plan: &Plan) -> usize {

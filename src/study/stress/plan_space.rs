@@ -1,15 +1,17 @@
 //! The space of attack plans against a rule set: starting points, and each plan's neighbours.
 
+mod later_openings;
 mod within_limits;
 
 use super::attack_surface::AttackSurface;
+use super::evolution::add_openings;
 use super::plan_parameters::Scaler;
 use super::{Goal, Plan, Terms};
 use folkmoot_base::dice::Stream;
 use folkmoot_base::math;
 use folkmoot_base::units::Ratio;
 use folkmoot_base::written::Length;
-use folkmoot_model::attack::{Move, Role, bribe::Bribe, recruit::Recruit, self_deal::SelfDeal};
+use folkmoot_model::attack::{Move, Role, bribe::Bribe, join::Join, recruit::Recruit, self_deal::SelfDeal};
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::scenario::{Body, InsidersFile, Kind, Scenario};
 use std::collections::{BTreeMap, BTreeSet};
@@ -35,17 +37,18 @@ impl Space {
         let (world, ledger) = (sim.world(), sim.world().ledger());
         let mut surfaces = Vec::new();
         for (at, kind) in scenario.kinds.iter().enumerate() {
-            let is_same = |other: &Kind| {
-                (&other.route, &other.admission, other.moves_money) == (&kind.route, &kind.admission, kind.moves_money)
-                    && (other.limit, other.uses_reserve, other.instalments) == (kind.limit, kind.uses_reserve, kind.instalments)
-            };
-            if !scenario.kinds[..at].iter().any(is_same) {
-                surfaces.extend((0..scenario.groups.len()).flat_map(|group| AttackSurface::all(world, terms, kind, group)));
+            let is_same =
+                |other: usize| scenario.all_versions().all(|(.., rules)| are_alike(&rules.kinds[other], &rules.kinds[at]));
+            if !(0..at).any(is_same) {
+                surfaces
+                    .extend((0..scenario.groups.len()).flat_map(|group| AttackSurface::all(world, scenario, terms, kind, group)));
             }
         }
+        add_openings(world, terms, &mut surfaces);
         let base = Plan { budget: terms.budget, plan: Vec::new(), ..Plan::of(&scenario.resolved) };
         let capacity = |body: &Body| body.members(&scenario.groups).max(body.seats(&scenario.groups));
-        let seats_by_body = scenario.bodies.iter().map(|body| (body.name.clone(), capacity(body))).collect();
+        let most = |at: usize| scenario.all_versions().map(|(.., rules)| capacity(&rules.bodies[at])).max().unwrap_or(0);
+        let seats_by_body = scenario.bodies.iter().enumerate().map(|(at, body)| (body.name.clone(), most(at))).collect();
         Space { base, surfaces, seats_by_body, goal: terms.goal, scaler: Scaler::of(scenario, ledger) }
     }
 
@@ -221,7 +224,7 @@ impl Space {
     pub fn steps(&self, plan: &Plan) -> Vec<Plan> {
         let surfaces = self.attack_surface_of(plan).into_iter();
         let moves =
-            surfaces.flat_map(|surface| surface.sketches.iter().flat_map(|sketch| self.having(surface, plan, sketch))).collect();
+            surfaces.flat_map(|surface| surface.all_sketches().flat_map(|sketch| self.having(surface, plan, sketch))).collect();
         [
             self.rescalings(plan),
             moves,
@@ -237,15 +240,16 @@ impl Space {
     pub fn simpler(&self, plan: &Plan) -> Vec<Plan> {
         let without = |at: usize| Plan { plan: [&plan.plan[..at], &plan.plan[at + 1..]].concat(), ..plan.clone() };
         let pick = plan.insiders.pick.or_else(|| self.attack_surface_of(plan)?.pick);
-        let fewer =
-            Plan { insiders: InsidersFile { seats: plan.insiders.seats - 1, pick, ..plan.insiders.clone() }, ..plan.clone() };
-        let is_whole = |plan: &Plan| plan.insiders.seats > 0 && plan.plan.iter().any(|step| self.is_goal_move(step));
-        (0..plan.plan.len()).map(without).chain([fewer]).filter(is_whole).collect()
+        let with = |seats| Plan { insiders: InsidersFile { seats, pick, ..plan.insiders.clone() }, ..plan.clone() };
+        let fewer = plan.insiders.seats.checked_sub(1).map(with);
+        let has_people = |plan: &Plan| plan.insiders.seats > 0 || plan.plan.iter().any(|step| matches!(step, Move::Join(_)));
+        let is_whole = |plan: &Plan| has_people(plan) && plan.plan.iter().any(|step| self.is_goal_move(step));
+        (0..plan.plan.len()).map(without).chain(fewer).filter(is_whole).collect()
     }
 
     /// Keys of the moves that some plan can have.
     pub fn moves(&self) -> impl Iterator<Item = &'static str> {
-        self.surfaces.iter().filter(|surface| self.serves_goal(surface)).flat_map(|surface| &surface.sketches).map(Move::key)
+        self.surfaces.iter().filter(|surface| self.serves_goal(surface)).flat_map(AttackSurface::all_sketches).map(Move::key)
     }
 
     fn attack_surface_of(&self, plan: &Plan) -> Option<&AttackSurface> {
@@ -258,7 +262,7 @@ impl Space {
     }
 
     fn serves_goal(&self, surface: &AttackSurface) -> bool {
-        surface.sketches.iter().any(|step| self.is_goal_move(step))
+        surface.all_sketches().any(|step| self.is_goal_move(step))
     }
 
     fn with_varied_head_count(&self, plan: &Plan, dice: &mut Stream) -> Option<Plan> {
@@ -268,7 +272,8 @@ impl Space {
         let near = if stays { [seats + 1, 2 * seats] } else { [seats; 2] };
         let is_of_use = |step: &&Move| {
             let Move::Recruit(own) = step else { return true };
-            surface.recruits.iter().any(|other| matches!(other, Move::Recruit(other) if other.body == own.body))
+            let mut recruits = surface.recruits.iter().chain(&surface.later_sketches);
+            recruits.any(|other| matches!(other, Move::Recruit(other) if other.body == own.body))
         };
         let moves = plan.plan.iter().filter(is_of_use).cloned().collect();
         Some(self.build_plan(surface, pick_random(key_insider_counts(surface.members).into_iter().chain(near), dice)?, moves))
@@ -277,7 +282,7 @@ impl Space {
     /// The lot falls on a role first, then on a move: one with many sketches is no likelier to help than one with few.
     fn with_random_move(&self, plan: &Plan, dice: &mut Stream) -> Option<Plan> {
         let surface = self.attack_surface_of(plan)?;
-        let sketches = || surface.sketches.iter();
+        let sketches = || surface.all_sketches();
         let role = pick_random(sketches().map(|step| step.role()).collect::<BTreeSet<_>>(), dice)?;
         let key = pick_random(sketches().filter(|step| step.role() == role).map(Move::key).collect::<BTreeSet<_>>(), dice)?;
         pick_random(self.having(surface, plan, pick_random(sketches().filter(|step| step.key() == key), dice)?), dice)
@@ -309,10 +314,18 @@ impl Space {
     }
 }
 
+/// Returns whether an adversary meets the same rules under two kinds of decision.
+fn are_alike(one: &Kind, other: &Kind) -> bool {
+    (&one.route, &one.admission, one.moves_money) == (&other.route, &other.admission, other.moves_money)
+        && (one.limit, one.uses_reserve, one.instalments) == (other.limit, other.uses_reserve, other.instalments)
+}
+
 /// How many people a move of a plan has; behind the last move, how many insiders it begins with.
 fn head_count_mut(plan: &mut Plan, at: usize) -> Option<&mut u32> {
     match plan.plan.get_mut(at) {
-        Some(Move::Recruit(Recruit { seats, .. }) | Move::Bribe(Bribe { seats, .. })) => Some(seats),
+        Some(Move::Recruit(Recruit { seats, .. }) | Move::Bribe(Bribe { seats, .. }) | Move::Join(Join { count: seats, .. })) => {
+            Some(seats)
+        }
         Some(_) => None,
         None => Some(&mut plan.insiders.seats),
     }

@@ -27,13 +27,16 @@ const N_REFINED_BY_ROUND: [(usize, usize); 5] = [(4, 12), (2, 7), (2, 4), (1, 3)
 impl Search<'_, '_> {
     /// One run of each opening, or of as many as there are runs for; plain ones first. Says how many openings there are.
     pub fn screen(&mut self, runs: u64) -> Result<(Vec<Contender>, usize), Halt> {
-        let tiers = self.space.openings();
-        let (n_openings, mut plans) = (tiers.iter().map(Vec::len).sum(), Vec::new());
+        let (tiers, families) = (self.space.openings(), self.space.later_openings());
+        let (n_openings, mut plans) = (tiers.iter().chain(&families).map(Vec::len).sum(), Vec::new());
+        let share = runs / (2 + families.iter().filter(|family| !family.is_empty()).count() as u64);
+        let later: Vec<Plan> = families.into_iter().flat_map(|family| self.sample(family, share)).collect();
+        let runs = runs - later.len() as u64;
         for (tier, tenths) in tiers.into_iter().zip([3, 4, 7, 9, 10]) {
             plans.extend(self.sample(tier, runs * tenths / 10 - plans.len() as u64));
         }
         let enough = if let Objective::Exceedance(bar) = self.objective { bar } else { self.terms.goal.threshold(self.rules) };
-        plans.extend(self.space.essential_plans(enough));
+        plans.extend(self.space.essential_plans(enough).into_iter().chain(later));
         // An aid that changes nothing would pass for another idea. The shorter plan ranks first.
         let (mut ranking, mut known) = (self.run_round(self.enter(plans), 0)?, BTreeSet::new());
         ranking.retain(|one| {

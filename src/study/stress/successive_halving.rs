@@ -56,10 +56,11 @@ impl Idea {
     /// The idea of a plan whose proposals meet these stages, of which the insiders hold these.
     pub fn of(plan: &Plan, masks: (u64, u64)) -> Idea {
         let steals = plan.plan.iter().any(|step| step.role() == Role::Theft);
-        let means = plan
-            .plan
-            .iter()
-            .filter(|step| step.role() == Role::Lever && masks.0 != masks.1 || !steals && step.role() == Role::Nuisance);
+        let means = plan.plan.iter().filter(|step| {
+            matches!(step, Move::Amend(_) | Move::Join(_))
+                || step.role() == Role::Lever && masks.0 != masks.1
+                || !steals && step.role() == Role::Nuisance
+        });
         // Whoever asks for nothing is known by where it sits.
         let asks = plan.plan.iter().any(|step| step.inflow().is_some());
         let kind = if asks { &plan.kind } else { &plan.insiders.group };
@@ -89,7 +90,7 @@ impl Idea {
 
     /// As it is told. To buy every body on the way is one idea, whichever way it is.
     pub fn hole(self) -> Idea {
-        if !self.recruited_bodies.is_empty() && self.masks.0 == self.masks.1 {
+        if !self.recruited_bodies.is_empty() && self.masks.0 == self.masks.1 && !self.tactic_names.contains("amend") {
             Idea::default()
         } else {
             Idea { is_outright_theft: false, ..self }
@@ -126,7 +127,7 @@ impl Contender {
 
 /// Returns whether one insider carries out a plan, and pays nobody but a reserve.
 pub fn is_alone(plan: &Plan) -> bool {
-    let is_help = |step: &Move| matches!(step, Move::Recruit(Recruit { if_left: None, .. }) | Move::Bribe(_));
+    let is_help = |step: &Move| matches!(step, Move::Recruit(Recruit { if_left: None, .. }) | Move::Bribe(_) | Move::Join(_));
     plan.insiders.seats == 1 && !plan.plan.iter().any(is_help)
 }
 
