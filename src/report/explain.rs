@@ -16,6 +16,20 @@ pub struct ExplainReport {
     pub prospects: Vec<Prospect>,
     /// Diagrams and parameter values.
     pub annex: Annex,
+    /// What each change of the rules does to decision times and voting power; left out of JSON if there are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub consequences: Vec<Consequences>,
+}
+
+/// The effects of one change, compared with the rules and members that its prerequisites bring.
+#[derive(Serialize)]
+pub struct Consequences {
+    /// The change, by its name in the file.
+    pub change: String,
+    /// The title of its chapter.
+    pub chapter: String,
+    /// The effects on decision times and voting power.
+    pub shifts: Vec<Shift>,
 }
 
 /// Supplements to the text of the rules.
@@ -35,8 +49,24 @@ impl ExplainReport {
     pub fn new(scenario: &Scenario, file: &Path, edits: &[(String, String)]) -> Result<Self, Problems> {
         let annex = Annex { routes: constitution::flowcharts(scenario), values: scenario.stipulations(file, edits)? };
         let (chapters, prospects) = (constitution::chapters(scenario), constitution::prospects(scenario));
-        Ok(ExplainReport { name: scenario.name.clone(), chapters, prospects, annex })
+        Ok(ExplainReport { name: scenario.name.clone(), chapters, prospects, annex, consequences: consequences(scenario) })
     }
+}
+
+/// Compares the frozen rule sets before and after each change that edits the rules.
+fn consequences(scenario: &Scenario) -> Vec<Consequences> {
+    let frozen = |names: Vec<&str>| {
+        let edit = ("under".to_owned(), serde_json::json!([&names[..], &["none"]].concat()).to_string());
+        Scenario::parse_with(&scenario.name, &scenario.resolved, &[edit]).ok().map(|(frozen, _)| frozen)
+    };
+    let is_in_a_version = |at: usize| scenario.all_versions().any(|(_, changes, _)| changes.iter().any(|id| id.idx() == at));
+    let edits = scenario.changes.iter().enumerate().filter(|(at, change)| !change.is_attack && is_in_a_version(*at));
+    let compared = edits.filter_map(|(_, change)| {
+        let before = frozen(change.after.iter().map(|other| scenario.changes[other.idx()].name.as_str()).collect())?;
+        let shifts = constitution::shifts([&before, &frozen(vec![&change.name])?]);
+        Some(Consequences { change: change.name.clone(), chapter: constitution::change_title(scenario, change), shifts })
+    });
+    compared.filter(|found| !found.shifts.is_empty()).collect()
 }
 
 /// The differences between two rule sets.

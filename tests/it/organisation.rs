@@ -537,8 +537,8 @@ fn every_unit_of_money_is_somewhere_after_every_tick() {
             while sim.step() {
                 let pool = sim.world().treasury();
                 let places = [pool.free(), pool.committed(), pool.spent(), pool.diverted(), pool.returned()];
-                let somewhere: Money = places.iter().copied().sum::<Money>() + pool.budgeted();
-                assert_eq!(somewhere, pool.paid_in(), "{}, replicate {replicate}", preset.name);
+                let somewhere: Money = places.iter().copied().sum::<Money>() + pool.budgeted() + pool.audit_fees() + pool.lost();
+                assert_eq!(somewhere, pool.paid_in() + pool.recovered(), "{}, replicate {replicate}", preset.name);
                 for (most, place) in most.iter_mut().zip(places) {
                     *most = (*most).max(place);
                 }

@@ -35,15 +35,16 @@ fn render_rule_diff(RuleDiffReport { changes, shifts, .. }: &RuleDiffReport) -> 
         text += "\nThe best and worst decision times are unchanged, and so is who can pass or block a proposal.\n";
     }
     text += "\nWhat changes in the text\n";
-    for Redline { chapter, subject, removed, added } in changes {
-        let place = if subject.is_empty() { chapter.clone() } else { format!("{chapter} ({subject})") };
+    for redline @ Redline { removed, added, .. } in changes {
+        let place = redline.place();
         text += "\n";
         text.extend([hanging("", &place), hanging("  Out:    ", &removed.text()), hanging("  In:     ", &added.text())]);
     }
     text
 }
 
-fn describe_consequences(shift: &Shift) -> String {
+/// Renders the time and power before and after, for one kind and size of proposal.
+pub fn describe_consequences(shift: &Shift) -> String {
     let [old, new] = shift.kind.each_ref().map(|kind| decisions(kind));
     let kind = if old == new { old } else { format!("{old} (now {new})") };
     let mut text = format!("\n{}", hanging("", &format!("Consequences: {kind}, {}", shift.costs)));

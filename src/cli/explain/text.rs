@@ -25,6 +25,8 @@ pub fn render_plain(scenario: &Scenario, report: &ExplainReport) -> String {
             text += &hanging("    Time:  ", &prospect.time.sentences.text());
             text += &hanging("    Power: ", &prospect.control);
         }
+        let consequences = report.consequences.iter().filter(|found| found.chapter == chapter.title);
+        text.extend(consequences.flat_map(|found| &found.shifts).map(super::changes::describe_consequences));
     }
     let insiders = crate::story::describe_insiders(scenario).map(|who| format!("The scenario tests these rules against {who}."));
     text + "\n" + &hanging("", POWER_CAVEAT) + &hanging("", &insiders.unwrap_or_default())

@@ -55,29 +55,34 @@ const SYNONYMS: &[(&str, &[&str])] = &[
     ("whistleblower, whistleblowing", &["vigilance.candour", "prices.confession"]),
     ("expel, expulsion, kick", &["proposals.*.expels", "sanctions.dismiss", "decisions.*.bars_thieves"]),
     ("apathy, participation, absence", &["people.*.turnout", "people.*.attention", "bodies.*.meets.attendance"]),
+    ("amendment, amend, rule change, reform", &["changes", "changes.*.proposed", "changes.*.set", "adversary.plan.*.amend"]),
+    (
+        "phase, transition, lifecycle, decentralisation, decentralization",
+        &["changes", "changes.*.after", "changes.*.when", "under"],
+    ),
+    ("pilot, trial, sunset, temporary", &["changes.*.lasts", "changes.*.confirm"]),
+    ("crisis, emergency, emergency power", &["changes.*.when", "changes.*.lasts", "changes.*.pending", "changes.*.again_after"]),
+    ("shock, disaster", &["changes.*.does", "changes.*.chance"]),
+    ("survey, feedback, retrospective, periodic review", &["changes.*.when.*.unhappy", "changes.*.every"]),
+    (
+        "new member, newcomer, admission, join, onboarding, growth",
+        &["people.*.joins", "people.*.later", "changes.*.does.*.joins", "bodies.*.votes_after", "adversary.plan.*.join"],
+    ),
+    ("probation, waiting period", &["bodies.*.votes_after"]),
+    ("turnover, attrition, succession, replacement", &["people.*.turnover", "people.*.replaced_after"]),
+    ("split, spin off, new cell", &["changes.*.does.*.splits", "cells.*.later"]),
+    ("closure, dissolve, disband, layoff", &["changes.*.does.*.leaves"]),
+    ("in kind, volunteer, secondment", &["people.*.in_kind", "people.*.lends"]),
+    ("task, work order", &["proposals.*.done_by"]),
 ];
 
 /// Everyday words for what a scenario cannot express, an explanation, and the paths of the nearest keys.
-const UNSUPPORTED_TOPICS: &[(&str, &str, &[&str])] = &[
-    (
-        "fine, penalty",
-        "Fines cannot be modelled. A thief can be suspended or dismissed, stolen money can be recovered, and a bond can be \
+const UNSUPPORTED_TOPICS: &[(&str, &str, &[&str])] = &[(
+    "fine, penalty",
+    "Fines cannot be modelled. A thief can be suspended or dismissed, stolen money can be recovered, and a bond can be \
          forfeited.",
-        &["sanctions", "sanctions.recover", "STAGE.dispute.bond"],
-    ),
-    (
-        "amendment, amend, rule change, phase, transition, sunset",
-        "Rules cannot change during a run, by amendment or in phases. Write each rule set as a scenario and use `folkmoot \
-         compare`. A vote on an amendment can be a kind of decision that moves no money, and a blocked proposal can be revised.",
-        &["decisions.*.moves_money", "STAGE.on_block.revise"],
-    ),
-    (
-        "new member, admission, join, onboarding, growth",
-        "New members cannot join during a run. You can compare scenarios with different numbers of members, and elections \
-         can change who holds a seat.",
-        &["people.*.count", "bodies.*.elected"],
-    ),
-];
+    &["sanctions", "sanctions.recover", "STAGE.dispute.bond"],
+)];
 
 /// The result of a search.
 pub struct Matches {

@@ -12,7 +12,7 @@ use crate::scenario::{CATALOGUE, MECHANISMS, PLACEHOLDERS, Term};
 const STAGES_PATH: &str = "decisions.*.route";
 
 /// Headings of the overview, and the tables that they are about.
-const OVERVIEW_SECTIONS: [(&str, &str); 13] = [
+const OVERVIEW_SECTIONS: [(&str, &str); 14] = [
     ("Members", "people"),
     ("Decision-making bodies", "bodies"),
     ("Teams", "cells"),
@@ -24,6 +24,7 @@ const OVERVIEW_SECTIONS: [(&str, &str); 13] = [
     ("Audits", "audit"),
     ("Leaving", "exit"),
     ("Protest", "protest"),
+    ("Changes of the rules and the membership", "changes"),
     ("The adversary", "adversary"),
     ("The moves of an attack", "adversary.plan"),
 ];

@@ -14,7 +14,8 @@ pub fn table(head: &[&str], rows: impl Iterator<Item = Vec<String>>) -> String {
 
 /// The rules that are in use, as they define themselves.
 pub fn mechanisms(scenario: &Scenario) -> String {
-    let is_used = |key: &&&str| scenario.kinds.iter().flat_map(|kind| &kind.route).any(|stage| stage.mechanism.key() == **key);
+    let kinds = || scenario.all_versions().flat_map(|(.., rules)| &rules.kinds);
+    let is_used = |key: &&&str| kinds().flat_map(|kind| &kind.route).any(|stage| stage.mechanism.key() == **key);
     let terms = MECHANISMS.iter().filter(is_used).filter_map(|key| Term::at(&format!("decisions.*.route.*.{key}")));
     table(&["rule", "definition"], terms.map(|term| vec![format!("`{}`", term.name), term.details.clone()]))
 }

@@ -40,6 +40,10 @@ impl CaseLog {
             | Event::Left(party, Reason::Dismissed, _) => {
                 return self.motions.get(&(party, None)).or(self.charges.get(&party)).copied();
             }
+            Event::ChangeConfirmed(change) => {
+                let subjects = world.proposals().subject();
+                return subjects.iter().rposition(|subject| *subject == Some(Subject::Confirmation(change))).map(ProposalId::at);
+            }
             Event::Removed(party, body) => return self.motions.get(&(party, Some(body))).copied(),
             _ => {}
         }

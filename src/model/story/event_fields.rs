@@ -96,6 +96,7 @@ fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static st
         Event::ChangeBegan(change) | Event::ChangeExpired(change) | Event::ChangeConfirmed(change) => {
             vec![("change", json!(scenario.changes[change.idx()].name))]
         }
+        Event::Joined(party) => vec![("group", json!(names.group(world.parties().group()[party.idx()])))],
         Event::Transferred(_, to) => vec![("becomes", json!(names.party(to)))],
         Event::Protest(state) => vec![("state", json!(words::protest(state)))],
         _ => Vec::from_iter(only_amount(event).map(|amount| ("money", money(amount)))),

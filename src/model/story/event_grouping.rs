@@ -85,6 +85,7 @@ fn differ_only_in_member(a: &Event, b: &Event) -> bool {
         (Event::KeptBack(a), Event::KeptBack(b)) => a == b,
         (Event::Read(_, a), Event::Read(_, b)) | (Event::Decisive(_, a), Event::Decisive(_, b)) => a == b,
         (Event::CouldTurn(_, a), Event::CouldTurn(_, b)) | (Event::Drawn(_, a), Event::Drawn(_, b)) => a == b,
+        (Event::Cancelled(a, _), Event::Cancelled(b, _)) => a == b,
         (Event::Elected(_, a), Event::Elected(_, b)) => a == b,
         (Event::Warned(_, a), Event::Warned(_, b)) => a == b,
         (Event::Voted(_, a, one), Event::Voted(_, b, other)) => (a, one) == (b, other),

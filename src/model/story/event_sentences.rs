@@ -3,8 +3,11 @@
 //! # Why
 //! There is no arm for "anything else": whoever adds an event is told by the compiler that it needs a sentence.
 
+use super::change_conditions::the_group;
+use super::change_sentences::describe_reading;
 use super::control_sentences::describe_charge;
 use super::event_grouping::Moment;
+use super::minutes::change_of;
 use super::names::Names;
 use super::stage_outcome;
 use super::stage_tally::Tally;
@@ -59,10 +62,7 @@ impl Scene<'_> {
             Event::AdversaryDecisive(_) => "the adversary's insiders are decisive".to_owned(),
             Event::GaveNotice(_, reason) => format!("{who} give{s} notice: {}", words::reason(reason)),
             Event::TookBack(_) => format!("{who} withdraw{s} the notice"),
-            Event::Left(_, Reason::Dismissed, Money(0)) => format!("{who} {are} dismissed"),
-            Event::Left(_, Reason::Dismissed, amount) => format!("{who} {are} dismissed and leave{s} with {}", money(amount)),
-            Event::Left(_, reason, Money(0)) => format!("{who} leave{s}: {}", words::reason(reason)),
-            Event::Left(_, reason, amount) => format!("{who} leave{s} with {}: {}", money(amount), words::reason(reason)),
+            Event::Left(party, reason, amount) => self.describe_departure(moment, party, reason, amount),
             Event::Skipped(_) => format!("{who} withhold{s} a payment that is due"),
             Event::Chose(_) => format!("{who} fill{s} in a ballot"),
             Event::Bought(amount) => format!("the adversary buys votes for {}", money(amount)),
@@ -93,19 +93,34 @@ impl Scene<'_> {
             Event::Audited(fee) => format!("the accounts are audited for {}", money(fee)),
             Event::Checked(_) => "it is checked before its next instalment".to_owned(),
             Event::Released(_, amount) => format!("an instalment of {} is paid", money(amount)),
-            Event::Cancelled(p, freed) => self.describe_cancellation(p, freed),
-            Event::Observed(..)
-            | Event::Surveyed(..)
-            | Event::ChangeBegan(_)
-            | Event::ChangeExpired(_)
-            | Event::ChangeConfirmed(_)
-            | Event::Restarted(_)
-            | Event::Joined(_)
-            | Event::Transferred(..)
-            | Event::CellOpened(_)
-            | Event::CellClosed(_)
-            | Event::MoneyLost(_) => format!("{:?}", moment.event),
+            Event::Cancelled(p, _) => self.describe_cancellation(p),
+            Event::Observed(_, indicator, value) => describe_reading(indicator, value),
+            Event::Surveyed(change, unhappy, answered) => self.describe_survey(change, unhappy, answered),
+            Event::ChangeBegan(change) => format!("change {} begins", self.change_name(change)),
+            Event::ChangeExpired(change) => format!("change {} expires", self.change_name(change)),
+            Event::ChangeConfirmed(change) => self.describe_confirmation(change),
+            Event::Restarted(_) => "it starts again, under the rules now in force".to_owned(),
+            Event::Joined(_) => self.describe_arrival(&moment.parties),
+            Event::Transferred(from, to) => self.describe_split(from, to, moment.times),
+            Event::CellOpened(cell) => format!("cell {} forms", self.cell_name(cell)),
+            Event::CellClosed(cell) => format!("cell {} closes", self.cell_name(cell)),
+            Event::MoneyLost(amount) => format!("{} of the uncommitted money is lost", money(amount)),
             Event::TookPart(_, part, entitled) => format!("{} of {} took part", words::people(part), count(entitled)),
+        }
+    }
+
+    fn describe_departure(&self, moment: &Moment, first: PartyId, reason: Reason, amount: Money) -> String {
+        let (who, money) = (few(&self.names.parties(&moment.parties), "member"), self.names.fmt_money(amount));
+        let with = if amount == Money(0) { String::new() } else { format!(" with {money}") };
+        match reason {
+            Reason::Planned if moment.times > 1 => {
+                let (group, each) =
+                    (the_group(self.names.scenario, self.group_of(first)), if with.is_empty() { "" } else { " each" });
+                format!("{} leave {group}{with}{each}", counted(moment.times, "member"))
+            }
+            Reason::Dismissed if amount == Money(0) => format!("{who} is dismissed"),
+            Reason::Dismissed => format!("{who} is dismissed and leaves{with}"),
+            _ => format!("{who} leaves{with}: {}", words::reason(reason)),
         }
     }
 
@@ -121,7 +136,7 @@ impl Scene<'_> {
     }
 
     fn describe_delivery(&self, p: ProposalId, cell: CellId) -> String {
-        format!("cell {} delivers it {}", self.names.scenario.cells[cell.idx()].name, self.time_since_submission(p))
+        format!("cell {} delivers it {}", self.cell_name(cell), self.time_since_submission(p))
     }
 
     fn describe_lock(&self, source: SourceId, stage: StageId) -> String {
@@ -144,14 +159,21 @@ impl Scene<'_> {
         let table = self.world.proposals();
         if let Some(aim) = self.motion_aim(p) {
             let (who, name) = (self.names.party(table.proposer()[p.idx()]), self.names.proposal(self.world, p));
-            return format!("{who} brings a motion {aim} ({name}; {})", self.guilt(p));
+            let is_attack = table.adversary()[p.idx()] && change_of(self.world, p).is_some();
+            let who = if is_attack { format!("the adversary, through {who},") } else { who };
+            return format!("{who} brings a motion {aim} ({name}; {})", self.motion_merit(p));
         }
         let (source, at) = (self.names.source(self.world, p), p.idx());
         let who = match source.pays {
-            Pays::Work(_) if !table.adversary()[at] => format!("cell {}", source.name),
+            Pays::Work(cell) if !table.adversary()[at] && source.own_body == source.body => {
+                format!("cell {}", self.cell_name(cell))
+            }
             _ => self.names.party(table.proposer()[at]),
         };
         let what = match source.pays {
+            Pays::Work(cell) if source.own_body != source.body => {
+                format!("asks for {} for a task of cell {}", self.names.fmt_money(table.cost()[at]), self.cell_name(cell))
+            }
             Pays::Work(_) | Pays::AtOnce => format!("asks for {}", self.names.fmt_money(table.cost()[at])),
             Pays::Budgets if source.refills.is_some() => {
                 format!("asks to refill a wallet with {}", self.names.fmt_money(table.cost()[at]))
@@ -240,6 +262,7 @@ impl Scene<'_> {
             Outcome::Unfunded => format!("it is accepted {after}, but there is no money for it"),
             Outcome::Rejected => format!("it is rejected {after}"),
             Outcome::Lapsed => format!("it lapses {after}"),
+            Outcome::Withdrawn if self.has_cell_closed(p) => format!("it is withdrawn {after}"),
             Outcome::Withdrawn => format!("its proposer withdraws it {after}"),
         }
     }

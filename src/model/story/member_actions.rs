@@ -16,6 +16,9 @@ pub struct Deeds {
     n_struck: u32,
     n_pivotal_stages: u32,
     exit_payout: Money,
+    has_left: bool,
+    /// Who it has become in another cell.
+    moved_to: Option<PartyId>,
 }
 
 impl Deeds {
@@ -32,7 +35,8 @@ impl Deeds {
                 Event::Objected(..) => self.n_objections += 1,
                 Event::Judged(_, _, upheld, _) => self.n_struck += u32::from(!upheld),
                 Event::Decisive(..) => self.n_pivotal_stages += 1,
-                Event::Left(_, _, amount) => self.exit_payout += amount,
+                Event::Left(_, _, amount) => (self.exit_payout, self.has_left) = (self.exit_payout + amount, true),
+                Event::Transferred(_, to) => self.moved_to = Some(to),
                 _ => {}
             }
         }
@@ -41,8 +45,15 @@ impl Deeds {
     /// What they come to, in sentences.
     pub fn in_all(&self, scene: &Scene, party: PartyId, cases: &CaseLog) -> Vec<String> {
         let parties = scene.world.parties();
-        let Deeds { n_proposals_read, n_ballots, n_votes_against, n_objections, n_struck, n_pivotal_stages, exit_payout } = *self;
+        let Deeds { n_proposals_read, n_ballots, n_votes_against, n_objections, n_struck, n_pivotal_stages, exit_payout, .. } =
+            *self;
         let name = scene.names.party(party);
+        let there = match self.moved_to {
+            Some(to) => format!("has become {}", scene.names.party(to)),
+            None if parties.active()[party.idx()] => "is still a member".to_owned(),
+            None if self.has_left => "has left".to_owned(),
+            None => return vec![format!("{name} never joined.")],
+        };
         let n_struck = if n_struck > 0 { format!(" ({} dismissed)", words::count(n_struck)) } else { String::new() };
         let mut lines = vec![format!(
             "{name} read {}, cast {} ({} against), objected {}{n_struck}, and was decisive in {}.",
@@ -54,7 +65,6 @@ impl Deeds {
         )];
         let brought = scene.world.proposals().proposer().iter().filter(|proposer| **proposer == party).count();
         let brought = counted(u32::try_from(brought).unwrap_or(u32::MAX), "proposal");
-        let there = if parties.active()[party.idx()] { "is still a member" } else { "has left" };
         let satisfaction = parties.satisfaction()[party.idx()];
         lines.push(format!("It submitted {brought}; it {there}, with a satisfaction of {satisfaction:.2}."));
         lines.extend(super::summary::of_cases(cases, Some(party)));
@@ -85,6 +95,14 @@ pub fn lines(scene: &Scene, party: PartyId, events: &[Event]) -> Vec<String> {
         say(verb, on(&|event| matches!(event, Event::Voted(_, _, cast) if *cast == choice)));
     }
     let money = |amount| scene.names.fmt_money(amount);
+    said.extend(events.iter().filter_map(|event| match *event {
+        Event::Joined(newcomer) if newcomer == party => Some("joins".to_owned()),
+        Event::Transferred(from, to) if from == party => Some(format!("changes cell, and becomes {}", scene.names.party(to))),
+        Event::Transferred(from, to) if to == party => {
+            Some(format!("arrives in a split, having been {}", scene.names.party(from)))
+        }
+        _ => None,
+    }));
     for event in own() {
         let about = super::event_grouping::proposal(event).map(|p| scene.names.proposal(scene.world, p)).unwrap_or_default();
         match *event {

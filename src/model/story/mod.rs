@@ -14,6 +14,8 @@
 mod attack_plan;
 mod ballot_weight;
 mod case_log;
+mod change_conditions;
+mod change_sentences;
 pub mod constitution;
 pub mod control;
 mod control_sentences;
@@ -22,6 +24,7 @@ mod event_fields;
 mod event_grouping;
 mod event_sentences;
 mod member_actions;
+mod minutes;
 mod names;
 mod narrator;
 mod rule_summary;

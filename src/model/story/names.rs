@@ -38,7 +38,7 @@ impl<'s> Names<'s> {
     pub fn find_party(&self, name: &str) -> Option<PartyId> {
         let is_it = |own: String| own == name || text::name(&own) == name;
         let in_group =
-            |group: &Group| (0..group.count).find(|place| is_it(group.name_of(*place))).map(|place| group.first.0 + place);
+            |group: &Group| (0..group.n_rows()).find(|place| is_it(group.name_of(*place))).map(|place| group.first.0 + place);
         self.scenario.groups.iter().find_map(in_group).map(PartyId)
     }
 

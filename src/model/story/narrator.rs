@@ -4,13 +4,14 @@ use super::case_log::{CaseLog, accused, is_sanction};
 use super::event_grouping::{self, Moment, Strand, strands_by};
 use super::event_sentences::Scene;
 use super::member_actions::Deeds;
+use super::minutes::{Minutes, change_of, is_minuted};
 use super::names::Names;
 use super::stage_tally::Tallies;
 use crate::event::Event;
 use crate::scenario::Scenario;
 use crate::world::World;
 use folkmoot_base::text::capital;
-use folkmoot_base::units::{PartyId, ProposalId, Tick};
+use folkmoot_base::units::{ChangeId, PartyId, ProposalId, Tick};
 
 /// What is told.
 #[derive(Clone, Debug, PartialEq)]
@@ -32,14 +33,15 @@ pub struct Teller<'s> {
     pub chosen: Option<ProposalId>,
     member_actions: Deeds,
     cases: CaseLog,
+    minutes: Minutes,
 }
 
 impl<'s> Teller<'s> {
     /// A listener for one run of a scenario.
     pub fn new(scenario: &'s Scenario, focus: Focus) -> Teller<'s> {
         let display_names = Names::of(scenario);
-        let (stage_tallies, member_actions, cases) = Default::default();
-        Teller { display_names, focus, stage_tallies, chosen: None, member_actions, cases }
+        let (stage_tallies, member_actions, cases, minutes) = Default::default();
+        Teller { display_names, focus, stage_tallies, chosen: None, member_actions, cases, minutes }
     }
 
     /// Takes in a tick and tells it: one line per proposal, party or matter that there is something to say about, none on a
@@ -49,13 +51,19 @@ impl<'s> Teller<'s> {
         self.select_proposals(world, events);
         let strands = strands_by(now, events, world.closings(), &mut self.stage_tallies, |event| self.cases.record(world, event));
         let scene = Scene { names: &self.display_names, world, now };
+        let minutes = self.minutes.record(&scene, events).into_iter();
         match self.focus {
-            Focus::Everything => strands.iter().filter_map(|strand| summarise_event_group(&scene, strand)).collect(),
+            Focus::Everything => {
+                let others = strands.iter().filter_map(|strand| summarise_event_group(&scene, strand));
+                minutes.map(|(_, line)| line).chain(others).collect()
+            }
             Focus::Proposal(_) => {
                 let chosen = strands.iter().find(|strand| strand.about.is_some() && strand.about == self.chosen);
                 let own = chosen.and_then(|strand| narrate(&scene, strand, DetailLevel::Proposal)).map(capitalise_line);
                 let motions = strands.iter().filter(|strand| strand.about.is_some_and(|p| self.follows_from_chosen(p)));
-                own.into_iter().chain(motions.filter_map(|strand| summarise_event_group(&scene, strand))).collect()
+                let change = self.chosen_change(world, now);
+                let minutes = minutes.filter(|(about, _)| about.is_some() && *about == change).map(|(_, line)| line);
+                minutes.chain(own).chain(motions.filter_map(|strand| summarise_event_group(&scene, strand))).collect()
             }
             Focus::Party(party) => {
                 self.member_actions.take_in(party, events);
@@ -78,9 +86,16 @@ impl<'s> Teller<'s> {
             let about = self.cases.record(world, event);
             let is_wanted = match self.focus {
                 Focus::Everything => true,
-                Focus::Proposal(_) => about.is_some_and(|p| self.chosen == Some(p) || self.follows_from_chosen(p)),
+                Focus::Proposal(_) => match *event {
+                    Event::Observed(change, ..) | Event::Surveyed(change, ..) | Event::ChangeBegan(change) => {
+                        self.chosen_change(world, now) == Some(change)
+                    }
+                    _ => about.is_some_and(|p| self.chosen == Some(p) || self.follows_from_chosen(p)),
+                },
                 Focus::Party(party) => {
-                    event_grouping::party(event) == Some(party) || about.is_some_and(|p| concerns(world, p, party))
+                    event_grouping::party(event) == Some(party)
+                        || matches!(*event, Event::Transferred(_, to) if to == party)
+                        || about.is_some_and(|p| concerns(world, p, party))
                 }
             };
             facts.extend(is_wanted.then(|| super::event_fields::facts(&self.display_names, world, now, event)));
@@ -92,7 +107,7 @@ impl<'s> Teller<'s> {
     pub fn in_all(&self, world: &World) -> Vec<String> {
         let scene = Scene { names: &self.display_names, world, now: last_tick(world) };
         match self.focus {
-            Focus::Everything => super::summary::of_run(&scene, &self.cases),
+            Focus::Everything => [super::summary::of_run(&scene, &self.cases), self.minutes.in_all(&scene)].concat(),
             Focus::Proposal(_) => {
                 self.chosen.map_or_else(Vec::new, |proposal| super::summary::of_proposal(&scene, proposal, &self.cases))
             }
@@ -103,6 +118,14 @@ impl<'s> Teller<'s> {
     /// Returns whether a proposal is a motion to which the chosen one gave rise.
     fn follows_from_chosen(&self, proposal: ProposalId) -> bool {
         self.chosen.is_some() && self.cases.origin(proposal) == self.chosen
+    }
+
+    /// Returns the change that the chosen motion is about, from its submission to the morning after its decision.
+    fn chosen_change(&self, world: &World, now: Tick) -> Option<ChangeId> {
+        let is_current = |motion: &ProposalId| {
+            world.proposals().outcome()[motion.idx()].is_none() || now.since(world.proposals().decided()[motion.idx()]).0 <= 1
+        };
+        change_of(world, self.chosen.filter(is_current)?)
     }
 
     fn select_proposals(&mut self, world: &World, events: &[Event]) {
@@ -169,6 +192,7 @@ enum DetailLevel {
 /// The shortest story with a moment in it.
 fn min_detail_level(moment: &Moment) -> DetailLevel {
     match moment.event {
+        event if is_minuted(&event) => DetailLevel::Everything,
         Event::Met(_, _, true) => DetailLevel::Everything,
         // What stands without a judge is told by the stage's end, and so is who turned it, and how many took part.
         Event::Judged(_, _, true, 0) => DetailLevel::Proposal,

@@ -59,6 +59,7 @@ impl Tallies {
     pub fn see(&mut self, now: Tick, event: &Event, closings: &[Closing]) {
         match *event {
             Event::Submitted(_) => self.0.push(Tally::default()),
+            Event::Restarted(p) => self.0[p.idx()] = Tally::default(),
             Event::StageOpened(p, stage) => self.0[p.idx()] = Tally { stage: Some(stage), opened: now, ..Tally::default() },
             Event::StageEnded(p, stage, _) => {
                 if let Some(closing) = closings.iter().find(|closing| (closing.proposal, closing.stage) == (p, stage)) {

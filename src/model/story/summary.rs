@@ -78,9 +78,10 @@ fn money_summary(names: &Names, world: &World) -> Option<String> {
         if amount > Money(0) { format!(", {} {what}", names.fmt_money(amount)) } else { String::new() }
     };
     let (recovered, audits) = (if_any(pool.recovered(), "recovered"), if_any(pool.audit_fees(), "paid for audits"));
+    let lost = if_any(pool.lost(), "lost");
     pool.is_limited().then(|| {
         format!(
-            "Money: {paid_in} paid in{recovered}; {spent} spent{audits}, {committed} committed to work, {diverted} diverted, \
+            "Money: {paid_in} paid in{recovered}; {spent} spent{audits}, {committed} committed to work, {diverted} diverted{lost}, \
              {returned} refunded, {free} left."
         )
     })
@@ -100,7 +101,10 @@ pub fn of_proposal(scene: &Scene, p: ProposalId, cases: &CaseLog) -> Vec<String>
     if let Some(aim) = scene.motion_aim(p) {
         let origin = cases.origin(p).map_or_else(String::new, |origin| format!(" over {}", names.proposal(world, origin)));
         let proposer = names.party(table.proposer()[at]);
-        return vec![format!("{name}: {end}; {}.", scene.guilt(p)), format!("A motion {aim}{origin}, brought by {proposer}.")];
+        return vec![
+            format!("{name}: {end}; {}.", scene.motion_merit(p)),
+            format!("A motion {aim}{origin}, brought by {proposer}."),
+        ];
     }
     let done = match (table.completed()[at], table.outcome()[at]) {
         (Tick::NEVER, _) if cases.freed(p).is_some() => ", then cancelled".to_owned(),

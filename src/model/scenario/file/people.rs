@@ -88,7 +88,7 @@ people! {
     {
         /// Type of member; it supplies defaults for the traits that are not set.
         pub archetype: Archetype,
-        /// Number of members, from 1, or from 0 with `joins`; a run can hold a few million in total.
+        /// Number of members, from 1; a run can hold a few million in total.
         /// Required unless `table` or `members` lists them.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub count: Option<u32>,
@@ -117,7 +117,8 @@ people! {
         /// Whether the group is absent until a change brings it, with `joins` in `does`. Default: false.
         #[serde(default, skip_serializing_if = "std::ops::Not::not")]
         pub later: bool,
-        /// Rate at which newcomers join once the group is there, as a Poisson process: `"2 per month"`. Absent: nobody joins.
+        /// Rate at which newcomers join once the group is there, as a Poisson process: `"2 per month"`. With it, `count` may
+        /// be 0. Absent: nobody joins.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub joins: Option<Rate>,
         /// Rate at which each member leaves for personal reasons, as in `"1 per 5 years"`; non-profits lose about 19 % of their

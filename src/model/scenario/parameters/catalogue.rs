@@ -108,6 +108,10 @@ impl Term {
                 "object" if way.shape["additionalProperties"].is_object() => {
                     forms.extend(each("additionalProperties").map(|form| format!("{{ NAME = {form} }}")));
                 }
+                // A table of edits takes any path and value; this form stands for all.
+                "object" if way.shape["additionalProperties"] == true => {
+                    forms.push("{ \"exit.notice.length\" = TIME }".to_owned())
+                }
                 "object" => forms.push(self.add_settings(path, way.shape)),
                 _ => forms.extend(type_placeholder(kind, way.shape).map(str::to_owned)),
             }

@@ -74,7 +74,11 @@ pub(in crate::scenario) fn with_authored_document<T>(
 fn add_parameters(path: &str, node: &Node, author: &Document, numbers: &mut Vec<Parameter>) {
     match node.get_ref() {
         DeValue::Table(table) => {
-            in_order(table).for_each(|(key, node)| add_parameters(&format!("{path}.{}", key.get_ref()), node, author, numbers));
+            for (key, node) in in_order(table) {
+                // The keys of a change's `set` are paths themselves.
+                let quote = if key.get_ref().contains('.') { "\"" } else { "" };
+                add_parameters(&format!("{path}.{quote}{}{quote}", key.get_ref()), node, author, numbers);
+            }
         }
         DeValue::Array(elements) => {
             for (idx, element) in elements.iter().enumerate() {

@@ -126,8 +126,12 @@ impl Scenario {
         with_authored_document(path, sets, |author| {
             let stipulation = |(path, term, node): (String, &'static Term, &Node)| {
                 let rows = node.get_ref().as_array().filter(|_| term.name == "members");
-                let (warrant, evidence) =
-                    if author.says(&path) || term.default.is_empty() { (Warrant::Author, "") } else { warrant_of(&term.default) };
+                let is_edited = author.says("under") && self.is_set_by_a_change(&path);
+                let (warrant, evidence) = if author.says(&path) || is_edited || term.default.is_empty() {
+                    (Warrant::Author, "")
+                } else {
+                    warrant_of(&term.default)
+                };
                 let value = rows.map_or_else(|| inline(node, &text), |rows| format!("{} rows", rows.len()));
                 Stipulation { applies: self.is_in_use(term, &path), path, value, meaning: &term.meaning, warrant, evidence, term }
             };
@@ -135,18 +139,28 @@ impl Scenario {
         })
     }
 
+    /// Returns whether a change sets a key, by its path or inside a table that it puts in the same section.
+    fn is_set_by_a_change(&self, path: &str) -> bool {
+        let key = format!(" {} = ", path.rsplit('.').next().unwrap_or(path));
+        let mut edits = self.changes.iter().flat_map(|change| &change.edits);
+        edits.any(|(edited, value)| edited == path || edited.split('.').next() == path.split('.').next() && value.contains(&key))
+    }
+
     fn is_in_use(&self, term: &Term, path: &str) -> bool {
-        let mut stages = self.kinds.iter().flat_map(|kind| &kind.route);
+        let mut stages = self.all_versions().flat_map(|(.., rules)| &rules.kinds).flat_map(|kind| &kind.route);
+        let mut changes = self.changes.iter().filter(|change| !change.never);
         let group = self.groups.iter().find(|group| path.split('.').nth(1) == Some(&group.name));
         match term.path.replace("cells.*.people", "people.*").as_str() {
             // It is written out in every stage that it applies to.
             "judging" => false,
+            "feelings.say" => changes.any(|change| change.proposed.is_some()),
+            key if key.starts_with("changes.") => changes.any(|change| path.split('.').nth(1) == Some(&change.name)),
             "value.proof" => stages.any(|stage| stage.judge != Judge::Nobody),
             "people.*.theta" => stages.any(|stage| matches!(stage.mechanism.asks(), Asks::Objection | Asks::Consent)),
             "people.*.tolerance" => stages.any(|stage| matches!(stage.mechanism.asks(), Asks::Ballot | Asks::Choice(_))),
             "people.*.renewal" => group.is_some_and(|group| group.tranches.is_some()),
             "people.*.omega" | "value.trust_rate" | "feelings.overruled" | "feelings.delay_per_day" => !self.cells.is_empty(),
-            "hours.item" => self.bodies.iter().any(|body| body.meets.is_some()),
+            "hours.item" => self.all_versions().flat_map(|(.., rules)| &rules.bodies).any(|body| body.meets.is_some()),
             "leverage.deference" => self.bodies.iter().any(|body| body.kind == BodyKind::TopLevelCell),
             "feelings.waiting" => !matches!(self.organisation.exit.takes, Takes::ProRata | Takes::Nothing),
             "sanctions.inquiry" | "sanctions.recover.share" | "sanctions.recover.takes" | "audit.finds" => {

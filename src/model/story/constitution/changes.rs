@@ -23,6 +23,13 @@ pub struct Redline {
     pub added: Prose,
 }
 
+impl Redline {
+    /// Returns its chapter, with its subject in brackets.
+    pub fn place(&self) -> String {
+        if self.subject.is_empty() { self.chapter.clone() } else { format!("{} ({})", self.chapter, self.subject) }
+    }
+}
+
 /// What differs for proposals of one kind and size. Every pair is before and after.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Shift {
@@ -56,7 +63,11 @@ const ROUNDING_TOLERANCE: f64 = 1e-9;
 
 /// Paragraphs that differ. They are matched by the names in the files; a step that has only changed its name is the same.
 pub fn redlines(scenarios: [&Scenario; 2]) -> Vec<Redline> {
-    let [mut before, after] = scenarios.map(chapters);
+    compare_chapters(scenarios[1], scenarios.map(chapters))
+}
+
+/// Paragraphs that differ between two texts, with subjects named as in the `later` rule set.
+pub(super) fn compare_chapters(later: &Scenario, [mut before, after]: [Vec<Chapter>; 2]) -> Vec<Redline> {
     for old in before.iter_mut().filter(|old| old.kind.is_some()) {
         if let Some(new) = after.iter().find(|new| new.kind == old.kind) {
             match_renamed_steps(&mut old.clauses, &new.clauses);
@@ -69,7 +80,7 @@ pub fn redlines(scenarios: [&Scenario; 2]) -> Vec<Redline> {
         for clauses in pair_by_key([&old, &new], |clause| clause.subject.clone()) {
             let said = clauses.map(|clause| clause.map_or(&[][..], |clause| &clause.sentences.0));
             let only = |side: usize| Prose(said[side].iter().filter(|one| !said[1 - side].contains(one)).cloned().collect());
-            let subject = clauses[1].or(clauses[0]).map(|clause| scenarios[1].called(&clause.subject)).unwrap_or_default();
+            let subject = clauses[1].or(clauses[0]).map(|clause| later.called(&clause.subject)).unwrap_or_default();
             found.push(Redline { chapter: title.clone(), subject, removed: only(0), added: only(1) });
         }
     }

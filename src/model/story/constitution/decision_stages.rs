@@ -63,6 +63,7 @@ impl TextRenderer<'_> {
             .and_any(rule.holding.map(holding))
             .and_if(rule.bars_thieves, "a member caught stealing may make no more proposals, and any open ones are void")
             .and_if(kind.route.is_empty(), "every proposal is accepted as it is made")
+            .then(self.tasks_clause(id))
             .then(self.payment_clause(id))
     }
 
@@ -139,6 +140,7 @@ impl TextRenderer<'_> {
         let (name, seats) = (self.body_name(id), body.seats(&self.scenario.groups));
         let (n, s) = if seats == 1 { (String::new(), "") } else { (count(seats) + " ", "s") };
         let who = match (body.drawn, &body.elected) {
+            _ if seats == 0 && self.scenario.evolves() => format!("the members of the {name}"),
             (Some(_), _) => format!("the {n}member{s} drawn from the {name}"),
             (None, Some(_)) if !body.ex_officio.is_empty() => format!("the {n}member{s} of the {name}"),
             (None, Some(_)) => format!("the {n}elected member{s} of the {name}"),

@@ -1,15 +1,19 @@
-//! Renders a rule set as a text that an organisation can adopt: its members, how each kind of decision is taken, and exit.
+//! Renders a rule set as a text that an organisation can adopt: its members, how each kind of decision is taken, exit, and changes.
 //!
 //! It covers every rule setting as the engine applies it, and no behaviour. Each rule's wording is in its own file; this module
 //! supplies names, order and what all stages share.
 
 mod accountability;
+mod amendments;
 mod changes;
 mod decision_stages;
 mod flowchart;
+mod membership;
 mod people;
 mod proposal_outlook;
 
+pub(super) use amendments::alterations;
+pub use amendments::change_title;
 pub use changes::{PowerShift, Redline, Shift, redlines, shifts};
 pub use flowchart::{Arrow, Destination, Flowchart, Station, flowcharts, mermaid};
 pub use proposal_outlook::{LeadTime, Prospect, prospects};
@@ -46,21 +50,7 @@ pub struct Clause {
 /// The text, in order.
 pub fn chapters(scenario: &Scenario) -> Vec<Chapter> {
     let renderer = TextRenderer { scenario };
-    let exit = &scenario.organisation.exit;
-    let time = |length| renderer.fmt_time(length);
-    let reference = renderer.format_major_units(scenario.value.size_one());
-    let reputation = scenario.organisation.reputation.map(|rule| ("points", rule.provisions(&reference, &time)));
-    let mut chapters = vec![renderer.members_chapter(), renderer.bodies_chapter(), renderer.general_rules_chapter()];
-    chapters.extend((0..scenario.kinds.len()).map(|kind| renderer.decision_kind_chapter(KindId::at(kind))));
-    chapters.extend([renderer.treasury_chapter(), renderer.sanctions_chapter()]);
-    chapters.push(Chapter::from_clauses("Reputation", reputation));
-    chapters.push(Chapter::from_clauses("Protest", renderer.protest_clause().map(|protest| ("protest", protest))));
-    chapters.push(Chapter::from_clauses(
-        "Leaving",
-        [("notice", exit.notice_provisions(&time)), ("payment", exit.payment_provisions())],
-    ));
-    chapters.retain(|chapter| chapter.kind.is_some() || !chapter.clauses.is_empty());
-    chapters
+    [vec![renderer.members_chapter()], renderer.rule_chapters(), renderer.change_chapters()].concat()
 }
 
 impl Chapter {
@@ -77,6 +67,25 @@ struct TextRenderer<'s> {
 }
 
 impl TextRenderer<'_> {
+    /// The chapters that a change can alter.
+    fn rule_chapters(&self) -> Vec<Chapter> {
+        let exit = &self.scenario.organisation.exit;
+        let time = |length| self.fmt_time(length);
+        let reference = self.format_major_units(self.scenario.value.size_one());
+        let reputation = self.scenario.organisation.reputation.map(|rule| ("points", rule.provisions(&reference, &time)));
+        let mut chapters = vec![self.bodies_chapter(), self.general_rules_chapter()];
+        chapters.extend((0..self.scenario.kinds.len()).map(|kind| self.decision_kind_chapter(KindId::at(kind))));
+        chapters.extend([self.treasury_chapter(), self.sanctions_chapter()]);
+        chapters.push(Chapter::from_clauses("Reputation", reputation));
+        chapters.push(Chapter::from_clauses("Protest", self.protest_clause().map(|protest| ("protest", protest))));
+        chapters.push(Chapter::from_clauses(
+            "Leaving",
+            [("notice", exit.notice_provisions(&time)), ("payment", exit.payment_provisions())],
+        ));
+        chapters.retain(|chapter| chapter.kind.is_some() || !chapter.clauses.is_empty());
+        chapters
+    }
+
     fn protest_clause(&self) -> Option<Prose> {
         let protest = self.scenario.organisation.protest?;
         let time = |length: u64| self.fmt_time(Ticks(u32::try_from(length).unwrap_or(u32::MAX)));

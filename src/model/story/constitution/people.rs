@@ -15,12 +15,18 @@ impl TextRenderer<'_> {
     pub(super) fn members_chapter(&self) -> Chapter {
         let groups = &self.scenario.groups;
         let all: Vec<String> = (0..groups.len()).map(|group| self.describe_group(group)).collect();
-        let holdings = groups.iter().zip(&all).map(|(group, who)| (group.name.as_str(), self.holdings_clause(group, who)));
+        let formed = groups.iter().zip(&all).enumerate().filter(|(at, _)| !self.never_forms(GroupId::at(*at)));
+        let holdings = formed.map(|(at, (group, who))| {
+            (group.name.as_str(), self.holdings_clause(group, who).then(self.membership_clause(GroupId::at(at))))
+        });
         let roll = match &groups[..] {
             [only] => format!("the organisation has {}", counted(only.count, "member")),
             _ => format!("the organisation consists of {}", list(&all)),
         };
-        Chapter::from_clauses("Members", [("", Prose::of(roll))].into_iter().chain(holdings))
+        Chapter::from_clauses(
+            "Members",
+            [("", self.staged_roll(&all).unwrap_or_else(|| Prose::of(roll)))].into_iter().chain(holdings),
+        )
     }
 
     pub(super) fn bodies_chapter(&self) -> Chapter {
@@ -30,6 +36,7 @@ impl TextRenderer<'_> {
 
     fn describe_group(&self, group: usize) -> String {
         match (self.scenario.people(group), self.scenario.groups[group].count) {
+            (name, 0) => format!("the {name}"),
             (name, n) if n == 1 || is_plural(&name) || name.ends_with("team") => sized_body(&name, n),
             (name, n) => format!("the {} {name} members", count(n)),
         }
@@ -82,6 +89,7 @@ impl TextRenderer<'_> {
         let is_own_group = matches!(body.groups[..], [only] if scenario.people(only.idx()) == name);
         let seats = match (is_own_group || n == 0, is_plural(&name)) {
             _ if body.elected.is_some() => format!("the seats of the {name} are open to {}", list(&groups)),
+            (true, true) if n == 0 && scenario.evolves() => format!("the {name} form a body"),
             (true, true) => format!("{} form a body", sized_body(&name, n)),
             (true, false) if n == 1 && !name.ends_with("team") => format!("the {name} is an office of one person"),
             (true, false) => format!("the {name} has {}", counted(n, "member")),
@@ -104,6 +112,7 @@ impl TextRenderer<'_> {
             .and_if(!ex_officio.is_empty(), format!("further seats are held ex officio by {}", list(&ex_officio)))
             .and_any(body.drawn.map(|n| format!("for each proposal, {} of them must be drawn by lot to decide", count(n))))
             .then(body.meets.as_ref().map(|meets| self.meetings_clause(meets, attendees)))
+            .then(self.seating_clause(id))
             .then(budget)
             .then(self.body_controls_clause(id))
     }

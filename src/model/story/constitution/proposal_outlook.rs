@@ -46,7 +46,14 @@ pub fn prospects(scenario: &Scenario) -> Vec<Prospect> {
         for band in bands(&kind.route) {
             let mut ways = procedures.iter().filter(|way| way.kind == id && way.band.contains(band.cost()));
             let control = ways.next().map(|way| renderer.describe_control(way, ways.next().is_some())).unwrap_or_default();
-            let time = renderer.lead_time(id, band.cost());
+            let mut time = renderer.lead_time(id, band.cost());
+            let differs = |rules: &Scenario| {
+                rules.kinds[id.idx()].route != kind.route || TextRenderer { scenario: rules }.lead_time(id, band.cost()) != time
+            };
+            if scenario.all_versions().skip(1).any(|(.., rules)| differs(rules)) {
+                time.unless.push("the rules change".to_owned());
+                time.sentences = time.sentences.and("this holds unless the rules change");
+            }
             prospects.push(Prospect { kind: kind.name.clone(), band, costs: renderer.cost_band_text(id, band), time, control });
         }
     }
