@@ -2,8 +2,9 @@
 
 use super::words::{count, weight};
 use crate::attack::{Move, Pick, Wording};
-use crate::scenario::Scenario;
+use crate::scenario::{ChangeSet, Scenario};
 use folkmoot_base::format;
+use folkmoot_base::units::ChangeId;
 
 /// Who the insiders are, and what each move does; `None` where nobody attacks.
 pub fn plan_in_words(scenario: &Scenario) -> Option<(String, Vec<String>)> {
@@ -11,6 +12,7 @@ pub fn plan_in_words(scenario: &Scenario) -> Option<(String, Vec<String>)> {
     let (group, seats) = adversary.insiders;
     let people = scenario.people(group.idx());
     let who = match scenario.groups[group.idx()].count {
+        _ if seats == 0 => format!("newcomers to the {people}"),
         1 => format!("the {people}"),
         2 if seats == 2 => format!("both of the {people}"),
         all if all == seats => format!("all {} of the {people}", count(all)),
@@ -23,6 +25,10 @@ pub fn plan_in_words(scenario: &Scenario) -> Option<(String, Vec<String>)> {
         votes: &|tokens| weight(tokens, scenario.per_token),
         called: &|name| scenario.called(name),
     };
+    // A move that follows a limit follows the amended one.
+    let amendments = (0..scenario.changes.len()).filter(|at| scenario.changes[*at].is_attack);
+    let amended = scenario.version_under(amendments.fold(ChangeSet::default(), |set, at| set.with(ChangeId::at(at), true)));
+    let adversary = amended.and_then(|version| scenario.version(version).organisation.adversary.as_ref()).unwrap_or(adversary);
     Some((who + with, adversary.plan.iter().map(|step| step.told(&wording)).collect()))
 }
 
@@ -31,7 +37,7 @@ pub fn describe_insiders(scenario: &Scenario) -> Option<String> {
     let adversary = scenario.organisation.adversary.as_ref()?;
     let (group, seats) = adversary.insiders;
     let choice = match adversary.pick {
-        _ if seats >= scenario.groups[group.idx()].count => "",
+        _ if seats == 0 || seats >= scenario.groups[group.idx()].count => "",
         None => ", drawn by lot in each run",
         Some(Pick::Cheapest) => ", picked for having the least to lose",
         Some(Pick::Richest) => ", picked for the largest pledges and holdings",
