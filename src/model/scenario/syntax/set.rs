@@ -38,7 +38,7 @@ pub const SETTINGS: [&str; 16] = [
 ];
 
 /// Controls inside a table that can be absent too, each with the number of words before it in its path.
-const CONTROLS: [(usize, &str); 12] = [
+const CONTROLS: [(usize, &str); 19] = [
     (2, "budget"),
     (1, "reserve"),
     (1, "income"),
@@ -51,6 +51,13 @@ const CONTROLS: [(usize, &str); 12] = [
     (2, "removal"),
     (3, "recall"),
     (3, "by_election"),
+    (2, "joins"),
+    (2, "turnover"),
+    (2, "replaced_after"),
+    (2, "lends"),
+    (2, "votes_after"),
+    (2, "lasts"),
+    (2, "confirm"),
 ];
 
 /// The word for no such part.

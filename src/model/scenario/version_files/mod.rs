@@ -141,10 +141,19 @@ impl<'e> Editor<'e> {
     }
 }
 
-/// Moves a problem of a version to the edits of its last change, and says which changes are in force.
+/// Moves a problem of a version to the edit of the key that it points at, or else to the edits of the last change, and says which
+/// changes are in force.
 fn at_change(document: &Document, changes: &[Declared], set: ChangeSet, problem: Problem) -> Problem {
     let names: Vec<String> = set.iter().map(|change| format!("`{}`", changes[change.idx()].name)).collect();
-    let path = set.iter().last().map_or_else(String::new, |change| format!("{}.set", changes[change.idx()].path));
+    let edits = set.iter().map(|change| &changes[change.idx()]).flat_map(|change| {
+        change.file.set.pairs().into_iter().map(|(path, _)| (document.at(&path, "").span, format!("{}.set.\"{path}\"", change.path)))
+    });
+    let covering = edits.filter_map(|(span, place)| {
+        let (edited, wrong) = (span?, problem.span.as_ref()?);
+        (edited.start <= wrong.start && wrong.end <= edited.end).then_some((edited.len(), place))
+    });
+    let last = || set.iter().last().map_or_else(String::new, |change| format!("{}.set", changes[change.idx()].path));
+    let path = covering.min().map_or_else(last, |(_, place)| place);
     let Problem { severity, flaw, hint, message, .. } = problem;
     Problem { severity, flaw, hint, ..document.at(&path, format!("with {} in force, {message}", names.join(" and "))) }
 }

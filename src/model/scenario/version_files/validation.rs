@@ -48,13 +48,6 @@ pub fn fixed_parts(document: &Document, first: &Scenario, version: &Scenario) ->
         let hint = "repeat `charged` in the edit: how spending is charged to funders cannot change during a run";
         return problem("exit.charged", hint);
     }
-    if let Some((kind, _)) = first.kinds.iter().zip(&version.kinds).find(|(old, new)| old.moves_money != new.moves_money) {
-        return problem(
-            &format!("decisions.{}.moves_money", kind.name),
-            "to stop spending, edit the kind's `limit` or its route",
-        );
-    }
-    let (body, _) = first.bodies.iter().zip(&version.bodies).find(|(old, new)| old.meets.is_some() && new.meets.is_none())?;
-    let message = format!("expected `{}` to keep its meetings, found none", body.name);
-    Some(document.at("bodies", message).hint("edit `meets.every`, or take the body out of the routes"))
+    let (kind, _) = first.kinds.iter().zip(&version.kinds).find(|(old, new)| old.moves_money != new.moves_money)?;
+    problem(&format!("decisions.{}.moves_money", kind.name), "to stop spending, edit the kind's `limit` or its route")
 }

@@ -168,8 +168,9 @@ impl World<'_> {
         let scenario = self.scenario;
         let days = scenario.clock.days_per_tick();
         for (idx, cell) in scenario.cells.iter().enumerate() {
-            if !self.teams[idx].is_open {
-                (self.teams[idx].capacity, self.teams[idx].unused) = (0.0, 0.0);
+            if let team @ Team { is_open: false, .. } = &mut self.teams[idx] {
+                (team.capacity, team.unused) = (0.0, 0.0);
+                team.motivation = team.motivation.clamp(MOTIVATION_RANGE.0, MOTIVATION_RANGE.1);
                 continue;
             }
             let lent = self.roster.lent_days(CellId::at(idx));
