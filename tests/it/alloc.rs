@@ -61,6 +61,7 @@ fn a_step_does_not_allocate_after_warm_up() {
         let entries = std::fs::read_dir(folder).expect("there are scenarios").map(|entry| entry.expect("readable").path());
         entries.filter(|path| path.is_file()).for_each(|path| does_not_allocate(&path));
     }
+    does_not_allocate(crate::evolution::EVERY_KEY.as_ref());
 }
 
 fn does_not_allocate(path: &std::path::Path) {
@@ -108,6 +109,7 @@ fn the_memory_of_a_run_is_foreseen_within_a_factor_of_two() {
         ("partnership", &[("people.core.count", "5000"), ("horizon", "90 days")]),
         ("partnership", &[("horizon", "40 years"), ("report_every", "40 years")]),
         ("token_vote", &[]),
+        ("partnership_lifecycle", &[("people.constituents.joins", "10 per day")]),
     ] {
         let edits: Vec<(String, String)> =
             edits.iter().map(|(path, value): &(&str, &str)| ((*path).to_owned(), (*value).to_owned())).collect();

@@ -2,12 +2,14 @@
 //!
 //! Scenario `n` is the same text on every machine: its choices are uniform numbers at the address (`random scenario`, `n`).
 
+mod changes;
 mod controls;
 
 use crate::determinism::shipped;
 use folkmoot::attack::MOVES;
 use folkmoot::dice::{Dice, Key, Purpose};
 use folkmoot::engine::Simulation;
+use folkmoot::event::Event;
 use folkmoot::metrics::{Columns, Record, Unit};
 use folkmoot::scenario::{MECHANISMS, Scenario};
 use std::fmt::Write;
@@ -84,8 +86,19 @@ struct Cast {
     own_cell: (u32, bool),
 }
 
-/// Three in four scenarios have controls, which are drawn apart from the rest.
+/// Every other scenario has changes, which are drawn apart from the rest, and again until all versions are valid.
 pub fn scenario(number: u64) -> String {
+    let (text, cast) = (static_scenario(number), organisation(number).1);
+    if number.is_multiple_of(2) {
+        return text;
+    }
+    let mut choices = Choices::of("random changes", number);
+    let mut draws = std::iter::repeat_with(|| changes::add(&mut choices, &text, &cast)).take(100);
+    draws.find(|text| Scenario::parse("random", text).is_ok()).expect("some changes are valid")
+}
+
+/// The scenario without changes. Three in four have controls, which are drawn apart from the rest.
+pub fn static_scenario(number: u64) -> String {
     let (text, cast) = organisation(number);
     if number.is_multiple_of(4) { text } else { controls::add(&mut Choices::of("random controls", number), text, &cast) }
 }
@@ -596,8 +609,10 @@ fn adversary(c: &mut Choices, text: &mut String, cast: &Cast) {
     let (group, count) = among[c.between(0, among.len() as u32 - 1) as usize];
     let seats = c.between(1, *count);
     let mut plan = Vec::new();
+    // These two are drawn with the changes that they need.
+    let moves: Vec<&str> = MOVES.iter().copied().filter(|key| !["amend", "join"].contains(key)).collect();
     for at in 0..c.between(1, 6) {
-        plan.push(match c.pick(if at == 0 { &["self_deal", "split", "flood"] } else { MOVES }) {
+        plan.push(match c.pick(if at == 0 { &["self_deal", "split", "flood"] } else { &moves }) {
             "self_deal" => format!(
                 "{{ self_deal = {{ share_of_pool = {}, diverted = {}, every = \"{} days\", from = \"{} days\" }} }}",
                 c.pick(&["0.01", "\"5%\"", "1"]),
@@ -647,10 +662,12 @@ fn run(text: &str) -> Result<(), String> {
     while twin.step() {}
     twin.reset(0);
     let mut watch = controls::SanctionWatch::default();
+    let mut members = changes::MemberWatch::new(sim.world());
     let course = |sim: &Simulation| sim.world().course().map(f64::to_bits);
     while sim.step() && twin.step() {
         record.observe(sim.world(), sim.events());
         watch.check(sim.world(), sim.events())?;
+        members.check(sim.world(), sim.events())?;
         if sim.events() != twin.events() || course(&sim) != course(&twin) {
             return Err(format!("reporting, or the run before, changes tick {}", sim.world().now().0));
         }
@@ -702,4 +719,28 @@ fn random_valid_scenarios_run_to_their_horizon() {
         }
     }
     assert!(failed.is_empty(), "{} of {n} scenarios, the first printed above: {failed:?}", failed.len());
+}
+
+#[test]
+fn random_scenarios_draw_changes_that_come_about() {
+    let mut n_events = [0; 6];
+    for number in (1..80).step_by(2) {
+        let scenario = Scenario::parse("random", &scenario(number)).expect("it is valid");
+        let mut sim = Simulation::new(&scenario, 0);
+        while sim.step() {
+            for event in sim.events() {
+                match event {
+                    Event::ChangeBegan(_) => n_events[0] += 1,
+                    Event::ChangeExpired(_) => n_events[1] += 1,
+                    Event::Restarted(_) => n_events[2] += 1,
+                    Event::Joined(_) => n_events[3] += 1,
+                    Event::Transferred(..) => n_events[4] += 1,
+                    Event::CellClosed(_) => n_events[5] += 1,
+                    _ => {}
+                }
+            }
+        }
+    }
+    println!("{n_events:?}");
+    assert!(!n_events.contains(&0));
 }

@@ -15,7 +15,7 @@ use folkmoot::units::{Money, PartyId, ProposalId};
 use folkmoot::world::World;
 
 /// A path and its value, as `--set` takes them.
-type Edit<'a> = (&'a str, &'a str);
+pub type Edit<'a> = (&'a str, &'a str);
 
 /// A fund of one million, a board of five and a staff of four. Nobody resigns.
 const CHARITY: &str = r#"
@@ -59,12 +59,12 @@ const THIEF: Edit = (
 const TWO_INSIDERS: Edit = ("adversary.insiders.seats", "2");
 const BY_MOTION: &str = "{ proposed = { body = 'board', kind = 'discipline' } }";
 
-fn try_edited(text: &str, edits: &[Edit]) -> Result<Scenario, String> {
+pub fn try_edited(text: &str, edits: &[Edit]) -> Result<Scenario, String> {
     let edits: Vec<_> = edits.iter().map(|(path, value)| ((*path).to_owned(), (*value).to_owned())).collect();
     Scenario::parse_with("test", text, &edits).map(|(scenario, _)| scenario).map_err(|problems| problems.render(false))
 }
 
-fn edited(text: &str, edits: &[Edit]) -> Scenario {
+pub fn edited(text: &str, edits: &[Edit]) -> Scenario {
     try_edited(text, edits).unwrap_or_else(|problems| panic!("{problems}"))
 }
 
@@ -73,18 +73,18 @@ fn charity(common: &[Edit], variant: &[Edit]) -> Scenario {
     edited(CHARITY, &[common, variant].concat())
 }
 
-fn money(major: u64) -> Money {
+pub fn money(major: u64) -> Money {
     Money(major * Money::MAJOR)
 }
 
 /// A finished run with its events, each with its day.
-struct Run<'s> {
+pub struct Run<'s> {
     sim: Simulation<'s>,
-    events: Vec<(u32, Event)>,
+    pub events: Vec<(u32, Event)>,
 }
 
 impl<'s> Run<'s> {
-    fn of(scenario: &'s Scenario, replicate: u64) -> Run<'s> {
+    pub fn of(scenario: &'s Scenario, replicate: u64) -> Run<'s> {
         let (mut sim, mut events) = (Simulation::new(scenario, replicate), Vec::new());
         while sim.step() {
             events.extend(sim.events().iter().map(|event| (sim.world().now().0 - 1, *event)));
@@ -92,53 +92,53 @@ impl<'s> Run<'s> {
         Run { sim, events }
     }
 
-    fn world(&self) -> &World<'s> {
+    pub fn world(&self) -> &World<'s> {
         self.sim.world()
     }
 
     /// What `pick` finds in the events, with the day of each.
-    fn find<T>(&self, pick: impl Fn(Event) -> Option<T>) -> Vec<(u32, T)> {
+    pub fn find<T>(&self, pick: impl Fn(Event) -> Option<T>) -> Vec<(u32, T)> {
         self.events.iter().filter_map(|(day, event)| Some((*day, pick(*event)?))).collect()
     }
 
-    fn days(&self, is_wanted: impl Fn(Event) -> bool) -> Vec<u32> {
+    pub fn days(&self, is_wanted: impl Fn(Event) -> bool) -> Vec<u32> {
         self.events.iter().filter(|(_, event)| is_wanted(*event)).map(|(day, _)| *day).collect()
     }
 
-    fn decided(&self, outcome: Outcome) -> Vec<(u32, ProposalId)> {
+    pub fn decided(&self, outcome: Outcome) -> Vec<(u32, ProposalId)> {
         self.find(|event| if let Event::Decided(proposal, how) = event { (how == outcome).then_some(proposal) } else { None })
     }
 
     /// The adversary's proposals, by day of submission.
-    fn attempts(&self) -> Vec<(u32, ProposalId)> {
+    pub fn attempts(&self) -> Vec<(u32, ProposalId)> {
         let is_dishonest = |proposal: &ProposalId| self.world().proposals().adversary()[proposal.idx()];
         self.find(|event| if let Event::Submitted(proposal) = event { Some(proposal).filter(is_dishonest) } else { None })
     }
 
-    fn discoveries(&self) -> Vec<(u32, ProposalId)> {
+    pub fn discoveries(&self) -> Vec<(u32, ProposalId)> {
         self.find(|event| if let Event::Discovered(proposal) = event { Some(proposal) } else { None })
     }
 
-    fn proposer(&self, proposal: ProposalId) -> PartyId {
+    pub fn proposer(&self, proposal: ProposalId) -> PartyId {
         self.world().proposals().proposer()[proposal.idx()]
     }
 
-    fn group(&self, party: PartyId) -> &'s str {
+    pub fn group(&self, party: PartyId) -> &'s str {
         let scenario = self.world().scenario();
         &scenario.groups[scenario.group_of(party)].name
     }
 
-    fn is_insider(&self, party: PartyId) -> bool {
+    pub fn is_insider(&self, party: PartyId) -> bool {
         self.world().parties().bought()[party.idx()]
     }
 }
 
-fn runs(scenario: &Scenario, n: u64) -> impl Iterator<Item = Run<'_>> {
+pub fn runs(scenario: &Scenario, n: u64) -> impl Iterator<Item = Run<'_>> {
     (0..n).map(|replicate| Run::of(scenario, replicate))
 }
 
 /// A metric in each of the first `n` runs; 0 where it has no value.
-fn values(scenario: &Scenario, metric: &str, n: u64) -> Vec<f64> {
+pub fn values(scenario: &Scenario, metric: &str, n: u64) -> Vec<f64> {
     let columns = Columns::of(scenario);
     let column = columns.all().find(|column| column.id == metric).expect("there is such a metric");
     let (mut sim, mut record) = (Simulation::new(scenario, 0).without_pivots(), Record::new(scenario));
@@ -155,37 +155,37 @@ fn values(scenario: &Scenario, metric: &str, n: u64) -> Vec<f64> {
 
 /// A mean and its standard error.
 #[derive(Clone, Copy, Debug)]
-struct Estimate {
-    mean: f64,
-    error: f64,
+pub struct Estimate {
+    pub mean: f64,
+    pub error: f64,
 }
 
 impl Estimate {
-    fn of(values: &[f64]) -> Estimate {
+    pub fn of(values: &[f64]) -> Estimate {
         let n = values.len() as f64;
         let mean = values.iter().sum::<f64>() / n;
         let variance = values.iter().map(|value| (value - mean) * (value - mean)).sum::<f64>() / (n - 1.0);
         Estimate { mean, error: (variance / n).sqrt() }
     }
 
-    fn of_change(before: &[f64], after: &[f64]) -> Estimate {
+    pub fn of_change(before: &[f64], after: &[f64]) -> Estimate {
         Estimate::of(&after.iter().zip(before).map(|(after, before)| after - before).collect::<Vec<_>>())
     }
 
-    fn is_positive(self) -> bool {
+    pub fn is_positive(self) -> bool {
         self.mean > 3.0 * self.error
     }
 
-    fn is_negative(self) -> bool {
+    pub fn is_negative(self) -> bool {
         self.mean < -3.0 * self.error
     }
 
     /// Whether every value was 0.
-    fn is_nil(self) -> bool {
+    pub fn is_nil(self) -> bool {
         self.mean.abs() + self.error < 1e-12
     }
 
-    fn agrees_with(self, expected: f64) -> bool {
+    pub fn agrees_with(self, expected: f64) -> bool {
         (self.mean - expected).abs() < 3.0 * self.error
     }
 }

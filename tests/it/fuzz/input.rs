@@ -88,7 +88,8 @@ const CONDITIONS: [&str; 6] = [
     "delay_p90_days != 12",
 ];
 
-const EDITS: [&str; 5] = [
+const EDITS: [&str; 6] = [
+    "changes.x={ at = \"9 days\", lasts = \"20 days\", does = [{ joins = { group = \"holders\", count = 2 } }] }",
     "people.holders.attention=\"1 item per 7 days\"",
     "decisions.grants.route.vote.vote.weight=\"per_seat\"",
     "proposals.ideas={ body = \"assembly\", kind = \"grants\", arrivals = \"1 per week\", size = 5 }",
@@ -100,7 +101,7 @@ impl Material {
     /// Reads what is shipped, and has `program` make a result folder in `scratch`.
     pub fn gather(program: &str, scratch: &Path) -> Material {
         let mut scenarios = vec![("holders.toml".to_owned(), HOLDERS.to_owned())];
-        for folder in ["scenarios", "scenarios/mechanisms", "scenarios/parts"] {
+        for folder in ["scenarios", "scenarios/mechanisms", "scenarios/parts", "tests/it/evolution"] {
             scenarios.extend(texts(folder));
         }
         let cheap = |(name, text): (String, String)| {

@@ -7,9 +7,9 @@ use folkmoot::world::World;
 use toml::{Table, Value};
 
 /// A scenario that is being edited.
-struct Draft<'c> {
-    c: &'c mut Choices,
-    root: Value,
+pub(super) struct Draft<'c> {
+    pub c: &'c mut Choices,
+    pub root: Value,
 }
 
 /// Returns the scenario with controls drawn for its treasury, its kinds of decision, its bodies and its cells.
@@ -24,18 +24,18 @@ pub(super) fn add(c: &mut Choices, mut text: String, cast: &Cast) -> String {
 }
 
 impl Draft<'_> {
-    fn get(&mut self, path: &str) -> Option<&mut Value> {
+    pub fn get(&mut self, path: &str) -> Option<&mut Value> {
         path.split('.').try_fold(&mut self.root, |value, key| match key.parse::<usize>() {
             Ok(at) => value.get_mut(at),
             Err(_) => value.get_mut(key),
         })
     }
 
-    fn names(&mut self, path: &str) -> Vec<String> {
+    pub fn names(&mut self, path: &str) -> Vec<String> {
         self.get(path).and_then(Value::as_table_mut).map_or(Vec::new(), |table| table.keys().cloned().collect())
     }
 
-    fn set(&mut self, path: &str, value: &str) {
+    pub fn set(&mut self, path: &str, value: &str) {
         let (parent, key) = path.rsplit_once('.').unwrap_or(("", path));
         if !parent.is_empty() && self.get(parent).is_none() {
             self.set(parent, "{}");
@@ -49,7 +49,7 @@ impl Draft<'_> {
     }
 
     /// With this probability, sets a key to one of the values, in which `DAYS`, `SUM` and `SHARE` are drawn too.
-    fn maybe(&mut self, share: f64, path: &str, values: &[&str]) -> bool {
+    pub fn maybe(&mut self, share: f64, path: &str, values: &[&str]) -> bool {
         let is_set = self.c.chance(share);
         if is_set {
             let mut value = self.c.pick(values).to_owned();
@@ -169,6 +169,10 @@ impl SanctionWatch {
             let party = match *event {
                 Event::Suspended(party) | Event::Left(party, Reason::Dismissed, _) => {
                     self.excluded.push(party);
+                    continue;
+                }
+                Event::Transferred(from, to) => {
+                    self.excluded.iter_mut().filter(|party| **party == from).for_each(|party| *party = to);
                     continue;
                 }
                 // Whoever resigns is beyond sanctions.
