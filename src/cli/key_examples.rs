@@ -23,7 +23,7 @@ pub struct KeyExample {
 
 /// The scenarios that examples are taken from: whole organisations, and small ones that show one thing.
 pub fn source_presets() -> impl Iterator<Item = &'static Preset> {
-    PRESETS.iter().chain(["mechanisms/", "parts/"].into_iter().flat_map(shipped::in_folder))
+    PRESETS.iter().chain(["mechanisms/", "parts/", ""].into_iter().flat_map(shipped::in_folder))
 }
 
 /// One place in each scenario that uses a term: first where it was written for it, then the shortest.

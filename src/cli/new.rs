@@ -94,8 +94,9 @@ fn write_scenario(scenario: &Shipped, experiment: &Path) -> Result<(), Failure> 
 
 /// Lists a folder's files under its heading, each with the rule that it shows or else the question that it asks.
 fn render_section((folder, kind, heading): (&'static str, Kind, &str)) -> String {
-    // `PRESETS` has the top folder in the order that suits a newcomer.
-    let presets: Vec<&Preset> = if folder.is_empty() { PRESETS.iter().collect() } else { shipped::in_folder(folder).collect() };
+    let mut presets: Vec<&Preset> = shipped::in_folder(folder).collect();
+    // `PRESETS` has the order that suits a newcomer.
+    presets.sort_by_key(|preset| PRESETS.iter().position(|first| first.name == preset.name).unwrap_or(PRESETS.len()));
     let width = presets.iter().map(|preset| preset.name.len()).fold(19, usize::max);
     let line = |preset: &Preset| {
         let whose = number_format::prefixed(", after ", preset.tag("after").unwrap_or_default());

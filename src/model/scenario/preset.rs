@@ -12,14 +12,13 @@ pub struct Preset {
 }
 
 /// The built-in scenarios, each with its name and TOML text. [`Scenario::parse`](super::Scenario::parse) reads one.
-pub const PRESETS: [Preset; 7] = [
+pub const PRESETS: [Preset; 6] = [
     Preset { name: "partnership", text: include_str!("presets/partnership.toml") },
     Preset { name: "board_approval", text: include_str!("presets/board_approval.toml") },
     Preset { name: "token_vote", text: include_str!("presets/token_vote.toml") },
     Preset { name: "open_network", text: include_str!("presets/open_network.toml") },
     Preset { name: "all_honest", text: include_str!("presets/all_honest.toml") },
     Preset { name: "attacker_alone", text: include_str!("presets/attacker_alone.toml") },
-    Preset { name: "partnership_lifecycle", text: include_str!("presets/partnership_lifecycle.toml") },
 ];
 
 impl Preset {

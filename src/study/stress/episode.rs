@@ -118,7 +118,8 @@ impl Episode {
     /// * `usual`: mean of [`Episode::good_share`] where nobody attacks.
     pub fn damage(&self, goal: Goal, usual: f64) -> f64 {
         match goal {
-            Goal::Money => share_of(self.taken as f64, self.paid_in as f64),
+            // Recovered money can be stolen again.
+            Goal::Money => share_of(self.taken.min(self.paid_in) as f64, self.paid_in as f64),
             Goal::Harm => Some(f64::from(self.requests[0] > 0)),
             Goal::Control => share_of(self.turned[0].into(), self.turned[1].into()),
             Goal::Standstill => self.good_share().and_then(|done| share_of((usual - done).max(0.0), usual)),

@@ -1,5 +1,6 @@
 //! Writes a filled scenario as readable TOML: one table per name, one line per setting.
 
+use crate::scenario::Feelings;
 use crate::scenario::file::{MemberFile, ScenarioFile};
 use crate::scenario::set::SETTINGS;
 use serde::Serialize;
@@ -12,6 +13,10 @@ pub fn write(mut file: ScenarioFile) -> String {
     let lists: Vec<(String, Vec<MemberFile>)> =
         lists.map(|(name, group)| (name.clone(), std::mem::replace(&mut group.members, vec![MemberFile::default()]))).collect();
     let mut document = inline(&file);
+    // Only amendments read `say`.
+    if file.changes.0.is_empty() && file.feelings.say == Feelings::default().say {
+        document["feelings"].as_table_like_mut().and_then(|feelings| feelings.remove("say"));
+    }
     for (name, members) in lists {
         let (mut text, mut list) = (String::new(), Array::new());
         members.serialize(toml::ser::ValueSerializer::new(&mut text)).expect("every field has a form in the file format");
