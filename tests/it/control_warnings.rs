@@ -46,7 +46,7 @@ const WARNINGS: &[(Flaw, &str, &str, &str)] = &[
         "cells.team.limit={ amount = 90000, MONTHLY }"),
     (IdleControl, "nobody in `board` proposes", "STAGE.recuse=proposer", "BUY"),
     (UnsafeSanction, "no successor", "sanctions.dismiss=at_once & cells.team.members=1 & cells.team.day_rate=3000 & ROUTE=[{ council = { body = 'own_cell', approvals = 1 } }]",
-        "cells.team.members=2"),
+        "cells.team.replaced_after=42 days"),
     (IdleControl, "nobody in `board` proposes", "STAGE.recuse=proposer", "KIND.brought_by=['team', 'board']"),
     (IdleControl, "or benefits from it", "STAGE.recuse=beneficiaries", "people.chair.own_benefit=1 & people.chair.GAIN"),
     (IdleControl, "only motions take this route", "DISMISS & decisions.conduct.route.0.recuse=proposer", "DISMISS"),

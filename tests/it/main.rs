@@ -10,9 +10,9 @@ mod bounds;
 mod brief;
 #[cfg(unix)]
 mod browser;
-mod change_reports;
 mod change_checks;
 mod change_metrics;
+mod change_reports;
 mod choices;
 mod cli;
 mod cli_power;

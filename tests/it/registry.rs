@@ -104,7 +104,7 @@ pub const FAMILIES: [&str; 10] = [
 ];
 
 /// The events, in order.
-const EVENTS: [&str; 55] = [
+const EVENTS: [&str; 66] = [
     "KeptBack",
     "Submitted",
     "StageOpened",
@@ -160,10 +160,21 @@ const EVENTS: [&str; 55] = [
     "Checked",
     "Released",
     "Cancelled",
+    "Observed",
+    "Surveyed",
+    "ChangeBegan",
+    "ChangeExpired",
+    "ChangeConfirmed",
+    "Restarted",
+    "Joined",
+    "Transferred",
+    "CellOpened",
+    "CellClosed",
+    "MoneyLost",
 ];
 
 /// The purposes of dice; the number of each is its place.
-const PURPOSES: [Purpose; 48] = [
+const PURPOSES: [Purpose; 53] = [
     Purpose::Gap,
     Purpose::Cost,
     Purpose::Merit,
@@ -212,6 +223,11 @@ const PURPOSES: [Purpose; 48] = [
     Purpose::Inquiry,
     Purpose::Audit,
     Purpose::Milestone,
+    Purpose::Change,
+    Purpose::Survey,
+    Purpose::Joining,
+    Purpose::Turnover,
+    Purpose::Leavers,
 ];
 
 #[test]

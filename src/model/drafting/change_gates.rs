@@ -144,7 +144,7 @@ fn blind_vote(scenario: &Scenario, id: ChangeId) -> Option<Defect> {
                 (&stage.mechanism, stage.lapses_after, body.map(|body| &body.groups), meets.map(|it| (it.every, it.attendance)))
             })
         };
-        routes.into_iter().flat_map(|route| bands(route)).any(|band| !way(0, band.cost()).eq(way(1, band.cost())))
+        routes.into_iter().flat_map(bands).any(|band| !way(0, band.cost()).eq(way(1, band.cost())))
     };
     let is_used = |(at, source): &(usize, &Source)| {
         let is_attack = scenario.organisation.adversary.as_ref().is_some_and(|adversary| adversary.source.idx() == *at);

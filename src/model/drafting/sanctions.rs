@@ -152,11 +152,14 @@ fn emptied_window_defect(venue: &StageContext, sanctions: &Sanctions) -> Option<
 /// A stage that needs the approval of one person, who spends money and so can be dismissed.
 fn vacant_seat_defect(venue: &StageContext, sanctions: &Sanctions) -> Option<Defect> {
     let (scenario, body) = (venue.scenario, venue.body().filter(|_| sanctions.dismiss.is_some() && !venue.is_veto())?);
-    let is_at_risk = body.members(&scenario.groups) == 1 && body.groups.iter().any(|group| spends(scenario, *group));
+    let is_irreplaceable = |group: &GroupId| scenario.groups[group.idx()].membership.replaced_after.is_none();
+    let is_at_risk = body.members(&scenario.groups) == 1
+        && body.groups.iter().any(|group| spends(scenario, *group) && is_irreplaceable(group));
     (is_at_risk && !venue.is_for_motions()).then(|| {
         let (name, stage) = (&body.name, &venue.stage().name);
         let message = format!("`{name}` has one member and no successor: after a dismissal, no proposal passes `{stage}`");
-        Defect::new(Flaw::UnsafeSanction, venue.rule_path("body"), message, format!("give a deputy a seat in `{name}`"))
+        let hint = format!("give the member's group `replaced_after = \"42 days\"`, or a deputy a seat in `{name}`");
+        Defect::new(Flaw::UnsafeSanction, venue.rule_path("body"), message, hint)
     })
 }
 

@@ -240,7 +240,8 @@ pub fn name(id: &str) -> String {
     };
     // `stage_banzhaf_core` begins with no other family, `harm_passed_share_core` is nobody's.
     let of_family = || {
-        let (family, rest) = families().chain(optional_families()).filter_map(member).max_by_key(|(family, _)| family.id.len())?;
+        let (family, rest) =
+            families().chain(optional_families()).filter_map(member).max_by_key(|(family, _)| family.id.len())?;
         Some(family.name.replace(family.over().placeholder(), &rest.replace('_', " ")))
     };
     let plain = all().chain(optional()).find(|metric| metric.id == id).map(|metric| metric.name.to_owned());

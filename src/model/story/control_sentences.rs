@@ -13,6 +13,7 @@ impl Scene<'_> {
         self.world.proposals().subject()[p.idx()].map(|subject| match subject {
             Subject::Dismissal(party) => format!("to dismiss {}", self.names.party(party)),
             Subject::Removal(party, body) => format!("to remove {} from {}", self.names.party(party), self.names.body(body)),
+            Subject::Change(change) if self.names.scenario.changes[change.idx()].is_attack => "to amend the rules".to_owned(),
             Subject::Change(change) => format!("to adopt {}", self.names.scenario.changes[change.idx()].name),
             Subject::Confirmation(change) => format!("to confirm {}", self.names.scenario.changes[change.idx()].name),
         })

@@ -31,6 +31,7 @@ pub struct Scene<'a> {
 
 impl Scene<'_> {
     /// A sentence about what happened.
+    #[expect(clippy::too_many_lines, reason = "one arm for each event, so that the compiler finds a missing one")]
     pub fn sentence(&self, moment: &Moment) -> String {
         let who = few(&self.names.parties(&moment.parties), "member");
         // A verb in the present tense has an `s` for one and none for many.

@@ -127,6 +127,7 @@ pub struct World<'s> {
 
 impl<'s> World<'s> {
     /// What this is a run of.
+    #[expect(clippy::misnamed_getters, reason = "the field `scenario` is the version in force")]
     pub fn scenario(&self) -> &'s Scenario {
         self.root
     }

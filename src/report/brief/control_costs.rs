@@ -37,7 +37,7 @@ pub fn describe_vacancies(context: &Context) -> Option<String> {
     let dismisses = |set: usize| context.scenarios[set].organisation.sanctions.as_ref().is_some_and(|it| it.dismiss.is_some());
     let name = context.name(context.next);
     (dismisses(context.next) && !dismisses(context.best))
-        .then(|| format!("With {name} a dismissed member's seat can stay empty: name a successor and compare again."))
+        .then(|| format!("With {name} a dismissed member's seat can stay empty: let a successor follow and compare again."))
 }
 
 fn row(context: &Context, id: &str, [label, unit]: [&str; 2]) -> Option<Aspect> {

@@ -103,9 +103,9 @@ impl AttackSurface {
                 && body.members(&scenario.groups) == scenario.groups[group].count;
             // A thief obstructs to keep the money in the pool, anybody else for its own sake.
             let is_pointless = matches!(step, Move::Obstruct(obstruct) if obstruct.while_left.is_some() != steals);
-            let has_nobody = matches!(step, Move::Recruit(Recruit { seats: 0, .. }));
+            let has_nobody = matches!(step, Move::Recruit(Recruit { seats: 0, .. })) && scenario.evolves();
             !is_idle
-                && !(has_nobody && scenario.evolves())
+                && !has_nobody
                 && !is_pointless
                 && terms.allows_move(step)
                 && (steals || !needs_theft)

@@ -130,3 +130,28 @@ fn the_adversary_holds_thefts_back_until_its_amendment_is_decided() {
     let days: Vec<u32> = Run::of(&scenario, 0).attempts().iter().map(|(day, _)| *day).collect();
     assert_eq!(days[..3], [30, 40, 50]);
 }
+
+#[test]
+fn a_temporary_change_does_not_hide_what_a_motion_would_do() {
+    let delay = |days: u32| format!("{{ '{ROUTE}' = [{{ timelock = {{ delay = '{days} days' }} }}] }}");
+    let motion =
+        format!("{{ at = '150 days', set = {}, proposed = {{ body = 'board', kind = 'agreement', merit = 1 }} }}", delay(60));
+    let crisis = format!("{{ at = '149 days', lasts = '3 days', overrides = ['x'], set = {} }}", delay(1));
+    let edits = [("feelings.delay_per_day", "0.01"), ("changes.x", &motion), ("changes.crisis", &crisis)];
+    let scenario = trust(&[&CLEAR_SIGHTED[..], &edits].concat());
+    assert!(runs(&scenario, 5).all(|run| ballots(&run) == [[Ballot::No; 5]]));
+}
+
+#[test]
+fn a_hostile_amendment_overrides_lasting_changes_but_not_temporary_powers() {
+    let period = |days: u32| format!("{{ '{ROUTE}.board.vote.period' = '{days} days' }}");
+    let plan = format!("[{{ amend = {{ kind = 'agreement', at = '0 days', set = {} }} }}]", period(1));
+    let winner = |lasts: &str| {
+        let change = format!("{{ at = '50 days', {lasts} set = {} }}", period(30));
+        let scenario = trust(&[THIEF, PROPOSED, ("adversary.plan", &plan), ("changes.y", &change)]);
+        let (.., both) =
+            scenario.all_versions().find(|(_, changes, _)| changes.iter().count() == 2).expect("both can be in force");
+        both.kinds[0].route[0].mechanism.clock().map(|period| period.0)
+    };
+    assert_eq!([winner(""), winner("lasts = '9 days',")], [Some(1), Some(30)]);
+}

@@ -33,12 +33,13 @@ fn bar_payments_by_motion_kinds(file: &mut ScenarioFile) {
         Some(Dismissal::Proposed(motion)) => Some(motion),
         Some(Dismissal::AtOnce) | None => None,
     });
-    let motions = dismissal.chain(file.bodies.0.iter().filter_map(|(_, body)| body.removal.as_ref()));
+    let motions = dismissal.chain(file.bodies.0.iter().filter_map(|(_, body)| body.removal.as_ref())).map(|motion| &motion.kind);
+    let motions = motions.chain(file.changes.0.iter().filter_map(|(_, change)| Some(&change.proposed.as_ref()?.kind)));
     let work = file.cells.0.iter().filter_map(|(_, cell)| Some(&cell.work.as_ref()?.kind));
     let streams = file.proposals.0.iter().map(|(_, stream)| &stream.kind);
     let used: Vec<&String> = work.chain(streams).chain(file.adversary.iter().map(|adversary| &adversary.kind)).collect();
-    for motion in motions.filter(|motion| !used.contains(&&motion.kind)) {
-        for (_, kind) in file.decisions.0.iter_mut().filter(|(name, _)| *name == motion.kind) {
+    for unused in motions.filter(|name| !used.contains(name)) {
+        for (_, kind) in file.decisions.0.iter_mut().filter(|(name, _)| name == unused) {
             kind.moves_money.get_or_insert(false);
         }
     }

@@ -9,6 +9,7 @@ use crate::scenario::{ChangeSet, Effect, Movement, error_messages};
 use folkmoot_base::units::ChangeId;
 
 /// Returns the file with the edits and the newcomers of these changes and their prerequisites, and with every change switched off.
+/// Its question says so, since reports quote that.
 ///
 /// * `names`: each may list several, with commas; `none` stands for no change.
 ///
@@ -37,6 +38,9 @@ pub fn freeze(document: &Document, file: &ScenarioFile, names: &[String]) -> Res
     }
     frozen.changes.0.iter_mut().for_each(|(_, change)| change.never = true);
     frozen.without.retain(|path| !path.starts_with("changes"));
+    let in_force: Vec<&str> = set.iter().map(|change| changes[change.idx()].name.as_str()).collect();
+    let version = if in_force.is_empty() { "as on day 0".to_owned() } else { format!("under {}", in_force.join(", ")) };
+    frozen.question = format!("{} (Rules frozen {version}.)", frozen.question);
     Ok(frozen)
 }
 

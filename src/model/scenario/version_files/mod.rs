@@ -43,7 +43,7 @@ impl VersionFiles {
             return Ok(VersionFiles::default());
         }
         let editor = Editor::new(document, file, &changes)?;
-        let sets = editor.order.versions(document).map_err(|problem| vec![problem])?;
+        let sets = editor.order.versions(document)?;
         let mut files: Vec<(ChangeSet, ScenarioFile)> = Vec::new();
         for set in sets {
             // An attack fails quietly in a later version, in which the key that it edits is gone.
@@ -146,7 +146,12 @@ impl<'e> Editor<'e> {
 fn at_change(document: &Document, changes: &[Declared], set: ChangeSet, problem: Problem) -> Problem {
     let names: Vec<String> = set.iter().map(|change| format!("`{}`", changes[change.idx()].name)).collect();
     let edits = set.iter().map(|change| &changes[change.idx()]).flat_map(|change| {
-        change.file.set.pairs().into_iter().map(|(path, _)| (document.at(&path, "").span, format!("{}.set.\"{path}\"", change.path)))
+        change
+            .file
+            .set
+            .pairs()
+            .into_iter()
+            .map(|(path, _)| (document.at(&path, "").span, format!("{}.set.\"{path}\"", change.path)))
     });
     let covering = edits.filter_map(|(span, place)| {
         let (edited, wrong) = (span?, problem.span.as_ref()?);

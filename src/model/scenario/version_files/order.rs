@@ -60,10 +60,16 @@ impl<'d> ChangeOrder<'d> {
             let problem = document.at(&extra.path, format!("expected at most {MAX_CHANGES} changes, found more"));
             return Err(vec![problem.hint("merge changes that begin together; `again_after` repeats one")]);
         }
-        let prerequisites = closure(changes, |change, other| change.file.after.contains(&other.name));
-        let earlier = closure(changes, |change, other| {
-            let ChangeFile { after, overrides, .. } = &change.file;
-            after.contains(&other.name) || overrides.contains(&other.name) || change.is_attack && !other.is_attack
+        let follows = |at: usize, other: usize| changes[at].file.after.contains(&changes[other].name);
+        let names = |at: usize, other: usize| follows(at, other) || changes[at].file.overrides.contains(&changes[other].name);
+        let (prerequisites, named) = (closure(changes.len(), follows), closure(changes.len(), names));
+        // An attack overrides the lasting rules. Temporary powers, and whatever is applied after them, override the attack.
+        let is_temporary = |at: usize| changes[at].file.lasts.is_some() && changes[at].file.confirm.is_none();
+        let overrides_attacks = |at: usize| is_temporary(at) || named[at].iter().any(|other| is_temporary(other.idx()));
+        let earlier = closure(changes.len(), |at, other| match (changes[at].is_attack, changes[other].is_attack) {
+            (true, false) => !overrides_attacks(other),
+            (false, true) => overrides_attacks(at),
+            _ => names(at, other),
         });
         let order = ChangeOrder { changes, prerequisites, earlier };
         let problems = order.find_cycle(document).map_or_else(|| order.find_conflicts(document), |cycle| vec![cycle]);
@@ -81,7 +87,7 @@ impl<'d> ChangeOrder<'d> {
     ///
     /// # Errors
     /// There are too many.
-    pub fn versions(&self, document: &Document) -> Result<Vec<ChangeSet>, Problem> {
+    pub fn versions(&self, document: &Document) -> Result<Vec<ChangeSet>, Vec<Problem>> {
         let file = |change: ChangeId| &self.changes[change.idx()].file;
         let mut sets = vec![ChangeSet::default()];
         for change in self.sorted(self.all()) {
@@ -97,7 +103,7 @@ impl<'d> ChangeOrder<'d> {
                 let message =
                     format!("expected at most {MAX_VERSIONS} versions of the rules, found {} with this change", sets.len());
                 let hint = "each set of changes that can be in force together is a version: put changes in order with `after`";
-                return Err(document.at(&self.changes[change.idx()].path, message).hint(hint));
+                return Err(vec![document.at(&self.changes[change.idx()].path, message).hint(hint)]);
             }
         }
         sets.sort_by_key(|set| set.iter().count());
@@ -143,12 +149,10 @@ impl<'d> ChangeOrder<'d> {
 }
 
 /// Returns, by change, all that it reaches through a relation in any number of steps.
-fn closure(changes: &[Declared], leads_to: impl Fn(&Declared, &Declared) -> bool) -> Vec<ChangeSet> {
-    let direct = |change| {
-        (0..).zip(changes).fold(ChangeSet::default(), |set, (at, other)| set.with(ChangeId(at), leads_to(change, other)))
-    };
-    let mut reached: Vec<ChangeSet> = changes.iter().map(direct).collect();
-    for via in (0..changes.len()).map(ChangeId::at) {
+fn closure(n_changes: usize, leads_to: impl Fn(usize, usize) -> bool) -> Vec<ChangeSet> {
+    let direct = |at| (0..n_changes).fold(ChangeSet::default(), |set, other| set.with(ChangeId::at(other), leads_to(at, other)));
+    let mut reached: Vec<ChangeSet> = (0..n_changes).map(direct).collect();
+    for via in (0..n_changes).map(ChangeId::at) {
         let beyond = reached[via.idx()];
         reached.iter_mut().filter(|set| set.contains(via)).for_each(|set| set.0 |= beyond.0);
     }

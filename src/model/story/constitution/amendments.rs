@@ -172,6 +172,7 @@ impl TextRenderer<'_> {
         let again = change.again_after.map(|pause| match (change.lasts.is_some() || !has_edits, change.proposed.is_some()) {
             (true, true) => format!("it may be proposed again {} after it has ended or failed", self.fmt_time(pause)),
             (false, true) => format!("if the motion fails, it may be brought again after {}", self.fmt_time(pause)),
+            (true, false) if change.lasts.is_none() => format!("its effects may repeat {} later", self.fmt_time(pause)),
             (true, false) => format!("it may recur {} after it has ended", self.fmt_time(pause)),
             (false, false) => "it does not recur".to_owned(),
         });

@@ -129,7 +129,12 @@ impl<'s> World<'s> {
         let (Subject::Change(id) | Subject::Confirmation(id)) = subject else { return };
         let change = &self.root.changes[id.idx()];
         let Some(source) = change.proposed else { return };
-        let [old, new] = [false, true].map(|is_in| self.version_with(self.changes.in_force.with(id, is_in)));
+        // A temporary change would hide what the motion does once it has expired.
+        let expires =
+            |other: &ChangeId| matches!(self.changes.states[other.idx()].phase, Phase::InForce(until) if until < Tick::NEVER);
+        let lasting =
+            self.changes.in_force.iter().filter(expires).fold(self.changes.in_force, |set, other| set.with(other, false));
+        let [old, new] = [false, true].map(|is_in| self.version_with(lasting.with(id, is_in)));
         let merit = change.merit + self.forecast_effect([old, new]);
         let prior = -forecast::THEFT_LOSS * self.parties.distrust[proposer.idx()];
         let insiders = if change.is_attack { Stance::Propose } else { Stance::Judge };
