@@ -250,11 +250,17 @@ fn power_says_of_every_stage_what_a_run_begins_with() {
             for (place, stage) in kind.route.iter().enumerate() {
                 let body = match stage.decider {
                     Decider::Body(body) => body,
-                    Decider::OwnCell => source.body,
+                    Decider::OwnCell => source.own_body,
                     Decider::Nobody => continue,
                 };
+                if stage.decider == Decider::OwnCell
+                    && scenario.bodies[body.idx()].groups.iter().all(|group| scenario.groups[group.idx()].membership.later)
+                {
+                    continue;
+                }
                 let names = [&kind.name, &stage.name, &scenario.bodies[body.idx()].name];
-                let told = stages.iter().find(|told| told.names() == names).expect("every stage with a body is told of");
+                let told =
+                    stages.iter().find(|told| told.names() == names).unwrap_or_else(|| panic!("{path}: {names:?} is missing"));
                 let run = measured(&scenario, at, place);
                 let Ok(sheet) = &told.found else {
                     assert_eq!((run.fewest(), run.largest_indices()), ([None; 2], (None, None)), "{path}: {names:?}");

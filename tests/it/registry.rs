@@ -313,7 +313,8 @@ fn money_and_power_add_up(columns: &Columns, value: impl Fn(&Column) -> Option<f
     let of = |id: &str| columns.all().find(|column| column.id == id).and_then(&value);
     let parts = ["money_uncommitted", "money_committed", "money_spent", "money_withdrawn", "money_diverted"];
     if let Some(paid_in) = of("money_paid_in") {
-        let somewhere: f64 = parts.iter().filter_map(|id| of(id)).sum();
+        let somewhere: f64 = parts.iter().chain(&["control_cost", "money_lost"]).filter_map(|id| of(id)).sum();
+        let paid_in = paid_in + of("money_recovered").unwrap_or(0.0);
         assert!((somewhere - paid_in).abs() < 1e-6 * paid_in.max(1.0), "{somewhere} of {paid_in}");
     }
     for stem in ["weight_share_", "banzhaf_", "shapley_", "stage_banzhaf_"] {
@@ -347,14 +348,17 @@ fn no_metric_leaves_the_range_of_its_unit() {
                     let place = || format!("{}, {replicate}, series {}: {value}", path.display(), column.id);
                     assert!(allowed(&column.id, column.unit, value), "{}", place());
                 }
-                money_and_power_add_up(&columns, |column| column.at_date(&record));
+                if sim.world().now().0.is_multiple_of(scenario.report_every.0) {
+                    money_and_power_add_up(&columns, |column| column.at_date(&record));
+                }
             }
             money_and_power_add_up(&columns, |column| column.value(&record));
             for column in columns.all() {
                 let Some(value) = column.value(&record) else { continue };
                 assert!(allowed(&column.id, column.unit, value), "{}, {replicate}, {}: {value}", path.display(), column.id);
                 let stem = stems().filter(|stem| column.id.starts_with(stem)).max_by_key(|stem| stem.len());
-                has_value.insert(stem.expect("every column has a stem"), true);
+                assert!(stem.is_some() || scenario.evolves(), "`{}` has no stem", column.id);
+                has_value.extend(stem.map(|stem| (stem, true)));
             }
         }
     }

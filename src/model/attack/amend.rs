@@ -74,7 +74,7 @@ impl Amend {
 /// Words an edit as a clause: `the review stage of operational decisions is dropped`. An unusual edit is given as it is written.
 fn describe_edit(wording: &Wording, path: &str, written: &str) -> String {
     let (called, value) = (wording.called, written.trim_matches('"'));
-    let amount = value.parse::<f64>().ok().map(|major| (wording.money)(Money((major * Money::MAJOR as f64).round() as u64)));
+    let amount = toml::de::ValueDeserializer::parse(written).and_then(Money::deserialize).ok().map(wording.money);
     let stage = |kind, stage| format!("the {} stage of {} decisions", called(stage), called(kind));
     match (&path.split('.').collect::<Vec<&str>>()[..], value, amount) {
         (&["decisions", kind, "route", name], "none", _) => format!("{} is dropped", stage(kind, name)),

@@ -201,5 +201,5 @@ fn is_moving(scenario: &Scenario, group: GroupId) -> bool {
         Effect::Splits { cell, into } => [cell, into].iter().any(|cell| scenario.cells[cell.idx()].group == group),
         Effect::Purpose(_) | Effect::Loses(_) => false,
     };
-    scenario.groups[group.idx()].membership.is_dynamic() || effects(scenario).any(moves)
+    scenario.groups.get(group.idx()).is_some_and(|group| group.membership.is_dynamic()) || effects(scenario).any(moves)
 }

@@ -13,10 +13,6 @@ pub fn write(mut file: ScenarioFile) -> String {
     let lists: Vec<(String, Vec<MemberFile>)> =
         lists.map(|(name, group)| (name.clone(), std::mem::replace(&mut group.members, vec![MemberFile::default()]))).collect();
     let mut document = inline(&file);
-    // Only amendments read `say`.
-    if file.changes.0.is_empty() && file.feelings.say == Feelings::default().say {
-        document["feelings"].as_table_like_mut().and_then(|feelings| feelings.remove("say"));
-    }
     for (name, members) in lists {
         let (mut text, mut list) = (String::new(), Array::new());
         members.serialize(toml::ser::ValueSerializer::new(&mut text)).expect("every field has a form in the file format");
@@ -29,7 +25,12 @@ pub fn write(mut file: ScenarioFile) -> String {
 
 /// The scenario as a document whose tables are all inline.
 pub fn inline(file: &ScenarioFile) -> DocumentMut {
-    toml_edit::ser::to_document(file).expect("every field has a form in the file format")
+    let mut document = toml_edit::ser::to_document(file).expect("every field has a form in the file format");
+    // Only amendments read `say`.
+    if file.changes.0.is_empty() && file.feelings.say == Feelings::default().say {
+        document["feelings"].as_table_like_mut().and_then(|feelings| feelings.remove("say"));
+    }
+    document
 }
 
 /// The text of an [`inline`] document, with a header for each group, body, cell and stage.
