@@ -26,7 +26,8 @@ impl ChangeSet {
 
     /// Returns the changes in the set, in the order of the file.
     pub fn iter(self) -> impl Iterator<Item = ChangeId> + Clone {
-        (0..u64::BITS as usize).map(ChangeId::at).filter(move |change| self.contains(*change))
+        let rests = std::iter::successors(Some(self.0), |bits| Some(bits & bits.wrapping_sub(1)));
+        rests.take_while(|bits| *bits != 0).map(|bits| ChangeId::at(bits.trailing_zeros() as usize))
     }
 }
 

@@ -16,6 +16,7 @@ use crate::reuse::{emptied, take_each};
 use crate::world::attention::read_schedule::ReadSchedule;
 use crate::world::decisions::slot::Slot;
 use folkmoot_base::units::{PartyId, ProposalId};
+use std::ops::Range;
 
 /// One unread item.
 #[derive(Clone, Copy, Debug)]
@@ -55,6 +56,8 @@ pub(in crate::world) struct ReadingQueue {
     next_finish_clock: Vec<f64>,
     attention_debt: Vec<f64>,
     unread_items: Vec<Vec<UnreadItem>>,
+    /// The places of those who have arrived; empty where that is everybody.
+    places_in_use: Vec<Range<usize>>,
     /// Of those who read each item alone.
     pub(in crate::world) independent_schedule: ReadSchedule,
 }
@@ -66,7 +69,7 @@ impl ReadingQueue {
         let n_sharers = self.unread_items.len();
         *self = ReadingQueue {
             unread_items: take_each(&mut self.unread_items, n_sharers),
-            ..emptied!(self as ReadingQueue: index_by_party, party_by_index, reading_rate, attention_clock, clock_speed, total_salience, next_finish_clock, attention_debt; independent_schedule)
+            ..emptied!(self as ReadingQueue: index_by_party, party_by_index, reading_rate, attention_clock, clock_speed, total_salience, next_finish_clock, attention_debt, places_in_use; independent_schedule)
         };
     }
 
@@ -89,6 +92,13 @@ impl ReadingQueue {
         if self.unread_items.len() < self.reading_rate.len() {
             self.unread_items.push(Vec::with_capacity(8));
         }
+    }
+
+    /// Limits reading to these ranges of parties, so that rows kept for newcomers cost no time.
+    pub(in crate::world) fn limit_to(&mut self, parties: impl Iterator<Item = Range<usize>>) {
+        let place = |party: usize| self.party_by_index.partition_point(|other| other.idx() < party);
+        self.places_in_use.clear();
+        self.places_in_use.extend(parties.map(|parties| place(parties.start)..place(parties.end)));
     }
 
     /// Items that a party reads in a tick.
@@ -145,12 +155,14 @@ impl ReadingQueue {
 
     /// One tick of reading by those who share. Calls `finished` for each item read, in party order, then in order of completion.
     pub(in crate::world) fn read_for_one_tick(&mut self, mut finished: impl FnMut(PartyId, Slot)) {
-        for p in 0..self.party_by_index.len() {
-            let reach = self.attention_clock[p] + self.clock_speed[p];
-            if self.next_finish_clock[p] > reach && self.attention_debt[p] <= 0.0 {
-                self.attention_clock[p] = reach;
-            } else {
-                self.advance_one_reader(p, &mut finished);
+        for range in 0..self.places_in_use.len().max(1) {
+            for p in self.places_in_use.get(range).cloned().unwrap_or(0..self.party_by_index.len()) {
+                let reach = self.attention_clock[p] + self.clock_speed[p];
+                if self.next_finish_clock[p] > reach && self.attention_debt[p] <= 0.0 {
+                    self.attention_clock[p] = reach;
+                } else {
+                    self.advance_one_reader(p, &mut finished);
+                }
             }
         }
     }

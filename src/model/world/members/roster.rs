@@ -120,6 +120,7 @@ impl World<'_> {
             for (team, cell) in self.teams.iter_mut().zip(&self.root.cells) {
                 team.is_open = self.roster.rolls[cell.group.idx()].n_arrived > 0;
             }
+            self.limit_reading_to_arrived();
             self.update_seats(Tick(0));
         }
         self.count_lent_days();
@@ -240,6 +241,7 @@ impl World<'_> {
         self.cell_of(id).filter(|cell| !self.teams[cell.idx()].is_open).into_iter().for_each(|cell| self.open_cell(cell));
         self.roster.rolls[id.idx()].n_arrived += 1;
         self.roster.n_rows_unused -= 1;
+        self.limit_reading_to_arrived();
         (self.parties.active[party.idx()], self.roster.joined_at[party.idx()]) = (true, joined);
         self.seats.add_newcomer(id, party);
         for (body, rules) in self.root.bodies.iter().enumerate().map(|(at, rules)| (BodyId::at(at), rules)) {
@@ -290,6 +292,10 @@ impl World<'_> {
         if stay < f64::from(self.root.horizon.0) {
             self.roster.schedule(self.now + Ticks((stay.round() as u32).max(1)), Due::Departure(party));
         }
+    }
+
+    fn limit_reading_to_arrived(&mut self) {
+        self.reading_queue.limit_to(self.root.groups.iter().enumerate().map(|(at, group)| self.roster.arrived(at, group)));
     }
 
     fn has_any_seat(&self, party: PartyId, morning: Tick) -> bool {
