@@ -38,7 +38,8 @@ impl Scenario {
         let shown = path.display().to_string();
         let text = crate::input::read_toml(path).map_err(|error| load::unreadable(&shown, &error))?;
         let (scenario, mut warnings) = load::parse(&shown, &text, path.parent(), sets, &TABLES).and_then(reject_if_too_large)?;
-        let untried = crate::drafting::add_drafting_warnings(&scenario, &load::edited(&shown, &text, sets)?, &mut warnings);
+        let untried =
+            crate::drafting::add_drafting_warnings(&scenario, &crate::scenario::edited(&shown, &text, sets)?, &mut warnings);
         load::sort(&mut warnings, &shown);
         Ok((scenario, warnings, untried))
     }

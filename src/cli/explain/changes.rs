@@ -1,6 +1,6 @@
 //! `explain A B`: how two rule sets differ, and who gains and loses.
 
-use super::text::{hanging, title};
+use super::layout::{hanging, title};
 use crate::cli::Output;
 use crate::report::explain::RuleDiffReport;
 use crate::scenario::Scenario;

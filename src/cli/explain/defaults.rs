@@ -1,6 +1,6 @@
 //! Lists a scenario's default values for `explain`: briefly below the rules, or each with its meaning and evidence.
 
-use super::text::hanging;
+use super::layout::hanging;
 use crate::cli::number_format::{count, distinct, prefixed};
 use crate::scenario::{Stipulation, Warrant};
 

@@ -2,6 +2,7 @@
 
 mod changes;
 mod defaults;
+mod layout;
 mod text;
 
 use super::command_line::Line;
@@ -90,7 +91,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     }
     let report = ExplainReport::new(&scenario, &args.scenario, &args.sets)?;
     let diagram = Picture {
-        title: text::title(&scenario),
+        title: layout::title(&scenario),
         question: "Which route does a proposal take?".to_owned(),
         note: "Steps are numbered as in the text of the rules, which has them in full.".to_owned(),
         command: &Line::new("explain").words([args.scenario.display()]).sets(&args.sets).0,

@@ -1,10 +1,10 @@
 //! Renders a rule set as terminal text or Markdown.
 
-use crate::cli::trace_text::wrapped_after;
+use super::layout::{hanging, title};
 use crate::report::explain::ExplainReport;
 use crate::scenario::Scenario;
 use crate::story::constitution::Chapter;
-use crate::text::{capital, visible, width};
+use crate::text::capital;
 use folkmoot_model::markdown::literal;
 
 const POWER_CAVEAT: &str =
@@ -46,17 +46,4 @@ pub fn render_markdown(scenario: &Scenario, chapters: &[Chapter]) -> String {
         }
     }
     text
-}
-
-/// What people call the rule set.
-pub fn title(scenario: &Scenario) -> String {
-    if scenario.title.is_empty() { capital(&scenario.name.replace('_', " ")) } else { scenario.title.clone() }
-}
-
-/// A paragraph that hangs from a mark; nothing for an empty one.
-pub fn hanging(mark: &str, paragraph: &str) -> String {
-    if paragraph.is_empty() {
-        return String::new();
-    }
-    wrapped_after(mark, &visible(paragraph), &" ".repeat(width(mark)))
 }

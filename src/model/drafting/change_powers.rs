@@ -1,14 +1,13 @@
 //! Finds changes by which few people can get power or keep it: easy amendments, and temporary power that does not end.
 
 use super::length;
-use super::snapshots::compatible_changes;
 use crate::control::{Procedure, procedures};
-use crate::scenario::{Change, ChangeSet, Conditions, Pending, Scenario};
+use crate::scenario::{Change, ChangeSet, Conditions, Effect, Pending, Scenario};
 use folkmoot_base::format::exact_money;
 use folkmoot_base::power::Compound;
 use folkmoot_base::rules::{Defect, Flaw, Stage};
 use folkmoot_base::text::{count, counted};
-use folkmoot_base::units::{KindId, Money, StageId, Ticks};
+use folkmoot_base::units::{ChangeId, KindId, Money, StageId, Ticks};
 
 /// The rules on one side of a change, with everybody who can be there.
 struct Side {
@@ -165,4 +164,15 @@ fn asks_the_same(old: &Stage, new: &Stage, cost: Money) -> bool {
         (stage.decider, &stage.mechanism, stage.judge, stage.chair, entry, std::mem::discriminant(&stage.on_block))
     });
     old == new
+}
+
+/// Returns the changes that can have begun while exactly these edits are in force.
+pub(super) fn compatible_changes(scenario: &Scenario, in_force: ChangeSet) -> ChangeSet {
+    let fits = |id: ChangeId| {
+        let change = &scenario.changes[id.idx()];
+        let sends_away = change.effects.iter().any(|effect| matches!(effect, Effect::Leaves(_)));
+        in_force.contains(id) || (change.edits.is_empty() || change.lasts.is_some()) && !sends_away
+    };
+    let begun = scenario.live_changes().into_iter().filter(|id| scenario.with_prerequisites(*id).iter().all(fits));
+    begun.chain(in_force.iter()).fold(in_force, |set, change| ChangeSet(set.0 | scenario.with_prerequisites(change).0))
 }

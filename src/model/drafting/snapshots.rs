@@ -6,7 +6,7 @@
 use super::pilot::Pilot;
 use super::stage_context::StageContext;
 use super::{Finding, Review, change_gates, change_powers, review, without_adversary};
-use crate::scenario::{ChangeSet, Document, Effect, Problem, Scenario};
+use crate::scenario::{ChangeSet, Document, Problem, Scenario};
 use crate::story::words::list;
 use folkmoot_base::units::ChangeId;
 
@@ -55,17 +55,6 @@ pub(super) fn review_all(scenario: &Scenario, document: &Document, told: &[Probl
     (found, untried)
 }
 
-/// Returns the changes that can have begun while exactly these edits are in force.
-pub(super) fn compatible_changes(scenario: &Scenario, in_force: ChangeSet) -> ChangeSet {
-    let fits = |id: ChangeId| {
-        let change = &scenario.changes[id.idx()];
-        let sends_away = change.effects.iter().any(|effect| matches!(effect, Effect::Leaves(_)));
-        in_force.contains(id) || (change.edits.is_empty() || change.lasts.is_some()) && !sends_away
-    };
-    let begun = scenario.live_changes().into_iter().filter(|id| scenario.with_prerequisites(*id).iter().all(fits));
-    begun.chain(in_force.iter()).fold(in_force, |set, change| ChangeSet(set.0 | scenario.with_prerequisites(change).0))
-}
-
 /// Returns the snapshots, the simplest first, and the paths of the changes that have none.
 fn take_snapshots(scenario: &Scenario) -> (Vec<Snapshot>, Vec<String>) {
     let live = scenario.live_changes();
@@ -81,7 +70,7 @@ fn take_snapshots(scenario: &Scenario) -> (Vec<Snapshot>, Vec<String>) {
         }
     }
     for (_, in_force, _) in scenario.all_versions().filter(|(_, set, _)| set.iter().all(|change| live.contains(&change))) {
-        let begun = compatible_changes(scenario, in_force);
+        let begun = change_powers::compatible_changes(scenario, in_force);
         let brings = |id: &ChangeId| scenario.changes[id.idx()].moves_members();
         let named = begun.iter().filter(brings).fold(in_force, |set, change| set.with(change, true));
         snapshots.extend(scenario.snapshot(begun, in_force).map(|frozen| Snapshot::of(&frozen, named, None)));

@@ -29,7 +29,7 @@ pub fn parse(
     sets: &[(String, String)],
     results: &Tables,
 ) -> Result<(Scenario, Vec<Problem>), Problems> {
-    let mut document = edited(shown, text, sets)?;
+    let mut document = set::edited(shown, text, sets)?;
     let retired = retired::remove(&mut document);
     let (mut file, mut problems) = read::read(&document)?;
     report::extend(&mut problems, Severity::Warning, retired.into_iter().chain(ambiguous_numbers::doubtful(&document)));
@@ -94,16 +94,6 @@ impl<'s> Template<'s> {
         let is_sound = problems.iter().all(|problem| problem.severity == Severity::Warning);
         (is_sound && scenario.too_large.is_none()).then_some(scenario)
     }
-}
-
-/// A text as a tree, after the given edits.
-pub fn edited<'t>(shown: &'t str, text: &'t str, sets: &'t [(String, String)]) -> Result<Document<'t>, Problems> {
-    let mut document = Document::parse(shown, text)?;
-    let mut problems = Vec::new();
-    for (path, value) in sets {
-        problems.extend(set::set(&mut document, path, value).err().into_iter().flat_map(|problems| problems.0));
-    }
-    if problems.is_empty() { Ok(document) } else { Err(Problems(problems)) }
 }
 
 /// In the order of the files, the scenario's first; what concerns a file as a whole comes before its lines.

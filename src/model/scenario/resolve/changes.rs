@@ -1,8 +1,8 @@
 //! Resolves changes, their effects, and the streams that carry the motions for them.
 
 use super::Resolver;
+use crate::scenario::declared::Declared;
 use crate::scenario::file::{ChangeFile, Length, Number};
-use crate::scenario::version_files::Declared;
 use crate::scenario::{Body, Change, ChangeSet, Effect, Kind, Movement, ProposedFile, Source};
 use folkmoot_base::dice::Key;
 use folkmoot_base::text::snake_case;

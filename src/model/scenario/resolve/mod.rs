@@ -36,13 +36,13 @@ pub use defaults::{fill, unfill_stage_defaults};
 pub use shared::Shared;
 pub use weight_precision::rounded_down;
 
+use super::declared::{Declared, MAX_CHANGES, declared_changes};
 use super::document::Document;
 use super::file::{DrawPeople, Length, Number, ScenarioFile};
 use super::key_examples::way_out;
 use super::problem::{Problem, Severity};
 use super::resource_demand::{Demand, MOST_RUNS};
 use super::result_tables::Tables;
-use super::version_files::{Declared, MAX_CHANGES, declared_changes};
 use super::{Scenario, Space, Versions, report};
 use durations::Clockwork;
 use folkmoot_base::rules::Defect;

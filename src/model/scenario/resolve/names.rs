@@ -1,9 +1,9 @@
 //! Resolves names to ids. A name is defined even if the item that it names failed to parse.
 
 use super::Resolver;
+use crate::scenario::declared::MAX_CHANGES;
 use crate::scenario::document::Document;
 use crate::scenario::result_tables::Tables;
-use crate::scenario::version_files::MAX_CHANGES;
 use crate::scenario::{Scenario, error_messages};
 use folkmoot_base::text::snake_case;
 use folkmoot_base::units::{BodyId, CellId, ChangeId, GroupId, KindId};

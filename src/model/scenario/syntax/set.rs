@@ -106,6 +106,16 @@ struct PathSegment<'p> {
     span: Range<usize>,
 }
 
+/// A text as a tree, after the given edits.
+pub fn edited<'t>(shown: &'t str, text: &'t str, sets: &'t [(String, String)]) -> Result<Document<'t>, Problems> {
+    let mut document = Document::parse(shown, text)?;
+    let mut problems = Vec::new();
+    for (path, value) in sets {
+        problems.extend(set(&mut document, path, value).err().into_iter().flat_map(|problems| problems.0));
+    }
+    if problems.is_empty() { Ok(document) } else { Err(Problems(problems)) }
+}
+
 /// Where a path leads nowhere.
 struct PathError {
     span: Range<usize>,

@@ -10,15 +10,15 @@ mod snapshot;
 mod validation;
 
 pub use frozen::freeze;
-pub use order::{Declared, MAX_CHANGES, declared_changes};
 pub use snapshot::snapshot_text;
 
+use super::declared::{Declared, declared_changes};
 use super::document::Document;
 use super::file::ScenarioFile;
 use super::problem::{Problem, Problems, Severity};
 use super::resolve::{self, Shared};
 use super::result_tables::Tables;
-use super::{ChangeSet, Scenario, load, read, write};
+use super::{ChangeSet, Scenario, read, set, write};
 use folkmoot_base::units::{ChangeId, Ratio};
 use order::ChangeOrder;
 
@@ -116,7 +116,7 @@ impl<'e> Editor<'e> {
         let sorted = self.order.sorted(set);
         let edits: Vec<(String, String)> =
             sorted.iter().flat_map(|change| self.order.changes[change.idx()].file.set.pairs()).collect();
-        let read = load::edited("", &self.text, &edits).and_then(|edited| read::read(&edited));
+        let read = set::edited("", &self.text, &edits).and_then(|edited| read::read(&edited));
         match read.and_then(|(file, problems)| if problems.is_empty() { Ok(file) } else { Err(Problems(problems)) }) {
             Ok(mut file) => {
                 resolve::fill(&mut file);
