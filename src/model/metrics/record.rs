@@ -120,11 +120,11 @@ impl<'s> Record<'s> {
         }
         self.now = now + Ticks(1);
         self.society.observe(world, counts);
-        self.locked = world.locked();
         if std::mem::take(&mut self.is_new_report_period) {
             self.period_backlog_sum_ticks = (0.0, 0.0);
         }
         if self.now.0 >= self.scenario.horizon.0 || self.now.0.is_multiple_of(self.scenario.report_every.0.max(1)) {
+            self.locked = world.locked();
             self.society.take_stock(world, counts);
             self.groups.take_stock(world, counts);
             self.weights.take_stock(world.rules(), world);

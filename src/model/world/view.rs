@@ -274,18 +274,19 @@ impl<'w> View<'w> {
         (self.world.adversary.accuses() && !matter.is_motion).then_some(Ground::SelfDealing)
     }
 
-    /// Calls `met` with every party, there or not, and its [`View::patience`], in party order.
+    /// Calls `met` with every party that has arrived, even if it has left, and its [`View::patience`], in party order.
     #[inline]
     pub fn each_patience(&self, mut met: impl FnMut(PartyId, f64)) {
         let world = self.world;
-        let n = world.parties.active.len();
         let mut patience = [0.0; 64];
-        for first in (0..n).step_by(patience.len()) {
-            let some = first..n.min(first + patience.len());
-            let patience = &mut patience[..some.len()];
-            world.fill_exit_margins(some.clone(), patience);
-            for (p, patience) in some.zip(patience) {
-                met(PartyId::at(p), *patience);
+        for rows in world.rows_in_use() {
+            for first in rows.clone().step_by(patience.len()) {
+                let some = first..rows.end.min(first + patience.len());
+                let patience = &mut patience[..some.len()];
+                world.fill_exit_margins(some.clone(), patience);
+                for (p, patience) in some.zip(patience) {
+                    met(PartyId::at(p), *patience);
+                }
             }
         }
     }

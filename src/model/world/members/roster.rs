@@ -294,6 +294,14 @@ impl World<'_> {
         }
     }
 
+    /// Returns the rows of all who have arrived, in order.
+    pub(in crate::world) fn rows_in_use(&self) -> impl Iterator<Item = Range<usize>> {
+        (0..self.roster.rolls.len().max(1)).map(|at| match self.roster.rolls.is_empty() {
+            true => 0..self.parties.active.len(),
+            false => self.roster.arrived(at, &self.root.groups[at]),
+        })
+    }
+
     fn limit_reading_to_arrived(&mut self) {
         self.reading_queue.limit_to(self.root.groups.iter().enumerate().map(|(at, group)| self.roster.arrived(at, group)));
     }
