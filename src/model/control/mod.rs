@@ -11,6 +11,7 @@
 //! # Ok::<(), folkmoot_model::scenario::Problems>(())
 //! ```
 
+pub(crate) mod formal_power;
 mod proposal_case;
 
 use crate::engine::Simulation;

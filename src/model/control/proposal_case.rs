@@ -5,9 +5,9 @@ use crate::scenario::{BenefitsFrom, Scenario, Source};
 use crate::world::World;
 use folkmoot_base::power::{Acts, Assembly, Compound, Seat, Seating};
 use folkmoot_base::rules::election::{Ballot, Election};
-use folkmoot_base::rules::route::{Decider, Judge};
+use folkmoot_base::rules::route::{Decider, Judge, advance, begin};
 use folkmoot_base::rules::weight::Basis;
-use folkmoot_base::rules::{Asks, Ending, Facts, Next, Route, Stage, Vote};
+use folkmoot_base::rules::{Asks, Ending, Facts, Next, Route, Stage, Step, Vote};
 use folkmoot_base::units::{BodyId, GroupId, Money, PartyId, SourceId, StageId, Ticks, Weight};
 
 /// What is asked for, and by whom.
@@ -26,7 +26,7 @@ pub(super) struct ProposalCase<'w> {
 
 impl<'w> ProposalCase<'w> {
     pub fn new(world: &'w World<'w>, proposal_source: SourceId, cost_band: CostBand) -> Self {
-        let scenario = world.scenario();
+        let scenario = world.rules();
         let route = &scenario.kinds[scenario.sources[proposal_source.idx()].kind.idx()].route;
         ProposalCase { scenario, world, route, proposal_source, cost_band, own: None, absent: None }
     }
@@ -116,6 +116,39 @@ impl<'w> ProposalCase<'w> {
         }
     }
 
+    pub fn all_stages(&self) -> impl Iterator<Item = StageId> + use<'w> {
+        (0..self.route.len()).map(StageId::at)
+    }
+
+    /// The stages in which a body is asked if nothing is escalated.
+    pub fn regular_stages(&self) -> impl Iterator<Item = StageId> {
+        let applies = |stage: &Stage| !stage.guard.only_escalated && stage.guard.holds(self.cost_band.cost());
+        self.all_stages().filter(move |id| applies(&self.route[id.idx()]) && self.deciding_body(*id).is_some())
+    }
+
+    /// Returns a value that is equal for cases with the same game, where no single member stands aside.
+    pub fn deciders(&self) -> impl PartialEq + use<'w> {
+        let by_stage = self.all_stages().map(|stage| (self.deciding_body(stage), Vec::from_iter(self.recused_groups(stage))));
+        (self.source().kind, self.cost_band, Vec::from_iter(by_stage))
+    }
+
+    /// Whether a proposal passes the whole route if nobody votes, consents or objects.
+    pub fn passes_in_silence(&self) -> bool {
+        let next = |step: &Step| {
+            let (Step::Enter(id) | Step::Escalate(id)) = *step else { return None };
+            Some(advance(self.route, id, self.ending_in_silence(id)?, self.cost_band.cost(), u8::MAX))
+        };
+        let steps = std::iter::successors(Some(begin(self.route, self.cost_band.cost())), next);
+        steps.take(self.route.len() + 1).any(|step| step == Step::Passed)
+    }
+
+    fn ending_in_silence(&self, id: StageId) -> Option<Ending> {
+        let (stage, seats) = (&self.route[id.idx()], self.world.seats());
+        let row = seats.row(seats.row_of(self.proposal_source, id));
+        let (elapsed, groups) = (Ticks(u32::MAX), &row.groups);
+        stage.ending(&Facts { elapsed, groups, tabled: stage.at_meeting, ..Facts::all_spoken(row.electorate) })
+    }
+
     fn source(&self) -> &'w Source {
         &self.scenario.sources[self.proposal_source.idx()]
     }
@@ -180,7 +213,7 @@ impl<'w> ProposalCase<'w> {
     }
 
     /// The stages that it may enter with who sits there, and their game.
-    fn compound_game(&self, electors_play: bool) -> (Vec<(StageId, Assembly)>, Result<Compound, &'static str>) {
+    pub fn compound_game(&self, electors_play: bool) -> (Vec<(StageId, Assembly)>, Result<Compound, &'static str>) {
         let mut stages = Vec::new();
         let game = Compound::of(self.route, self.cost_band.cost(), &mut |stage| {
             let assembly = self.stage_participants(stage, electors_play);
@@ -191,7 +224,7 @@ impl<'w> ProposalCase<'w> {
         (stages, game)
     }
 
-    fn stage_participants(&self, id: StageId, electors_play: bool) -> Assembly {
+    pub fn stage_participants(&self, id: StageId, electors_play: bool) -> Assembly {
         let (stage, chairs) = (&self.route[id.idx()], self.world.seats());
         let row = chairs.row_of(self.proposal_source, id);
         let holders = chairs.holders(row, self.world.parties().active()).take(chairs.row(row).electorate.seats as usize);

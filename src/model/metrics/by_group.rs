@@ -2,6 +2,9 @@
 
 use super::{Better, Family, Topic, Unit, Value};
 
+/// The family `dependency_<group>`.
+pub(super) const DEPENDENCY: &Family = &FAMILIES[2];
+
 /// See the module.
 pub const FAMILIES: &[Family] = &[
     Family {

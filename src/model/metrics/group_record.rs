@@ -16,6 +16,8 @@ pub struct GroupRecord {
     /// Members that left, other than by turnover or dismissal.
     pub exits: u32,
     dependency_sum: f64,
+    /// What its members had paid in at the last reporting date, in major units.
+    pub(super) paid_in: f64,
 }
 
 /// All groups of one run.
@@ -25,6 +27,8 @@ pub struct Groups {
     pub rows: Vec<GroupRecord>,
     /// Decisions in which each was decisive, acting as one.
     pub decisive: Pivots,
+    /// The same, with the proposals that are decided together.
+    pub(super) swung: Pivots,
     /// Reporting dates after the warm-up.
     n_reporting_dates: f64,
     fair_power_shares: Vec<f64>,
@@ -34,7 +38,8 @@ impl Groups {
     /// Nothing seen yet, for runs of this scenario.
     pub fn new(scenario: &Scenario) -> Groups {
         let rows = vec![GroupRecord::default(); scenario.groups.len()];
-        Groups { rows, decisive: Pivots::default(), n_reporting_dates: 0.0, fair_power_shares: Groups::fair_split(scenario) }
+        let (decisive, swung) = Default::default();
+        Groups { rows, decisive, swung, n_reporting_dates: 0.0, fair_power_shares: Groups::fair_split(scenario) }
     }
 
     /// The split of power that the scenario calls fair, by group, sum 1; equal shares unless it says otherwise.
@@ -47,8 +52,14 @@ impl Groups {
     /// Takes in an event. `counts`: whether the warm-up is over.
     pub fn take_in(&mut self, world: &World, event: &Event, counts: bool) {
         match *event {
-            Event::GroupDecisive(group, proposal) => self.decisive.note(group.idx(), proposal),
-            Event::Decided(proposal, _) => self.decisive.decide(proposal, counts),
+            Event::GroupDecisive(group, proposal) => {
+                self.decisive.note(group.idx(), proposal);
+                self.swung.note(group.idx(), proposal);
+            }
+            Event::Decided(proposal, _) => {
+                self.decisive.decide(proposal, counts);
+                self.swung.decide(proposal, counts);
+            }
             Event::Left(party, reason, _) if reason.counts_as_exit() => {
                 self.rows[world.parties().group()[party.idx()].idx()].exits += 1;
             }
@@ -67,11 +78,12 @@ impl Groups {
         }
         for (row, (sum, members)) in self.rows.iter_mut().zip(&sums) {
             row.satisfaction = share_of(*sum, *members);
-            row.dependency = None;
+            (row.dependency, row.paid_in) = (None, 0.0);
         }
         for (funder, dependency) in world.treasury().funders().iter().zip(world.dependency()) {
             let row = &mut self.rows[parties.group()[funder.party.idx()].idx()];
             row.dependency = Some(row.dependency.map_or(*dependency, |largest| largest.max(*dependency)));
+            row.paid_in += funder.paid_in.major();
         }
         if counts {
             self.n_reporting_dates += 1.0;

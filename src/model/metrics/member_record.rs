@@ -22,6 +22,8 @@ pub struct Society {
     pub cost_of_capture: Option<Money>,
     /// Days on which somebody left.
     pub exits: Vec<Tick>,
+    /// How many of those who left had given money.
+    pub(super) n_funder_exits: u32,
     /// Seats that took part over seats entitled, summed over stages, and the number of stages.
     turnout_sum_and_count: (f64, f64),
     /// Sums over ticks: distance of the course to the purpose, motivation, drift; and ticks.
@@ -58,7 +60,11 @@ impl Society {
                 self.decisive.decide(proposal, counts);
                 self.pivotal.decide(proposal, counts);
             }
-            Event::Left(_, reason, _) if reason.counts_as_exit() => self.exits.push(now),
+            Event::Left(party, reason, _) if reason.counts_as_exit() => {
+                self.exits.push(now);
+                let mut funders = world.treasury().funders().iter();
+                self.n_funder_exits += u32::from(funders.any(|funder| funder.party == party && funder.paid_in.0 > 0));
+            }
             Event::Captured(means) => {
                 self.capture_ticks[means as usize].get_or_insert(now);
                 self.cost_of_capture.get_or_insert(world.ledger().spent);

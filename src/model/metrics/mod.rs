@@ -12,6 +12,7 @@ mod capture;
 mod column_families;
 mod controls_in_use;
 mod evolution;
+mod formal_power_record;
 mod funder_influence;
 mod group_record;
 mod member_record;
@@ -19,6 +20,7 @@ mod money;
 mod power;
 mod power_balance;
 mod power_indices;
+mod power_measures;
 mod proposal_history;
 mod quality;
 mod record;
@@ -29,12 +31,14 @@ mod timeline;
 mod treasury;
 mod weights;
 
+pub use blockers::blocking_groups;
 pub use by_kind::{WAIT_OF_KIND, waits_by_kind};
 pub use column_families::{Column, Columns, Family, Over, clash};
 pub use controls_in_use::{NET_LOSS, control_metrics};
 pub use funder_influence::Pull;
 pub use group_record::{Groups, imbalance};
 pub use member_record::Society;
+pub use power_measures::{GroupBalance, PowerBalance, is_formal_power};
 pub use proposal_history::History;
 pub use record::Record;
 pub use role_counts::Pivots;
@@ -66,7 +70,7 @@ impl Better {
     }
 }
 
-/// What a metric answers; summaries are in this order. Theft comes first and by itself: no number of it is mixed with honest mistakes.
+/// The question that a metric answers. Theft is a topic of its own: no number of it is mixed with honest mistakes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Topic {
     /// What an adversary gets.
@@ -86,12 +90,17 @@ pub enum Topic {
 }
 
 impl Topic {
+    /// Returns its place in a summary: power and throughput come first, and capture next.
+    pub fn rank(self) -> (bool, bool, Topic) {
+        (self != Topic::Power, self != Topic::Speed, self)
+    }
+
     /// As people ask it.
     pub fn question(self) -> &'static str {
         match self {
             Topic::Theft => "How much was stolen?",
             Topic::Errors => "How often were honest proposals decided wrongly?",
-            Topic::Speed => "How fast were decisions?",
+            Topic::Speed => "How fast were decisions, and how much was delivered?",
             Topic::Power => "Who holds power?",
             Topic::Health => "Who takes part, and how much money is left?",
             Topic::Quality => "How good were decisions on all proposals, honest and dishonest?",
@@ -262,6 +271,7 @@ pub fn all() -> impl Iterator<Item = &'static Metric> {
         power_balance::METRICS,
         money::MISSING,
         accountability::METRICS,
+        power_measures::METRICS,
     ]
     .into_iter()
     .flatten()
@@ -269,7 +279,7 @@ pub fn all() -> impl Iterator<Item = &'static Metric> {
 
 /// The families that every scenario has, in the order of its columns.
 pub fn families() -> impl Iterator<Item = &'static Family> {
-    [by_group::FAMILIES, by_kind::FAMILIES].into_iter().flatten()
+    [by_group::FAMILIES, by_kind::FAMILIES, power_measures::FAMILIES].into_iter().flatten()
 }
 
 /// The metrics of a whole organisation that only scenarios with changing rules or members have.

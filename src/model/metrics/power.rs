@@ -13,7 +13,7 @@ pub const METRICS: &[Metric] = &[
         unit: Unit::Share,
         better: Better::Down,
         topic: Topic::Power,
-        is_headline: true,
+        is_headline: false,
         definition: "Largest share of decisions in which one member was decisive: a stage would have ended differently without \
                      that member.",
         source: "guides: power imbalances; one step, same state, same dice, its own proposals left out",

@@ -4,6 +4,7 @@
 
 use super::accountability::SanctionsRecord;
 use super::evolution::EvolutionRecord;
+use super::formal_power_record::FormalPowerRecord;
 use super::role_counts::tells_parts;
 use super::{Groups, History, Pull, Society, Weights};
 use crate::event::Event;
@@ -38,6 +39,7 @@ pub struct Record<'s> {
     pub(super) sanctions: SanctionsRecord,
     pub(super) evolution: EvolutionRecord,
     evolves: bool,
+    pub(super) formal_power: FormalPowerRecord,
     /// Groups.
     pub groups: Groups,
     /// Voting weight in the stage that matters most.
@@ -64,11 +66,19 @@ impl<'s> Record<'s> {
         Record::with_weights(Weights::new(scenario), scenario)
     }
 
+    /// The same without the metrics of formal power, which are the most expensive to compute.
+    #[must_use]
+    pub fn without_formal_power(mut self) -> Record<'s> {
+        self.formal_power.is_skipped = true;
+        self
+    }
+
     /// Starts over with another run of the scenario. What weights made of a game is kept for when the same game comes again.
     pub fn reset(&mut self) {
         self.weights.reset();
-        let weights = std::mem::take(&mut self.weights);
-        *self = Record { histories: self.histories.emptied(), ..Record::with_weights(weights, self.scenario) };
+        self.formal_power.reset();
+        let (weights, formal_power) = (std::mem::take(&mut self.weights), std::mem::take(&mut self.formal_power));
+        *self = Record { histories: self.histories.emptied(), formal_power, ..Record::with_weights(weights, self.scenario) };
     }
 
     fn with_weights(weights: Weights, scenario: &'s Scenario) -> Record<'s> {
@@ -89,6 +99,7 @@ impl<'s> Record<'s> {
             sanctions: SanctionsRecord::default(),
             evolution: EvolutionRecord::new(scenario),
             evolves: scenario.evolves(),
+            formal_power: FormalPowerRecord::default(),
             groups: Groups::new(scenario),
             weights,
             pull: Pull::default(),
@@ -106,6 +117,7 @@ impl<'s> Record<'s> {
     pub fn observe(&mut self, world: &World, events: &[Event]) {
         let now = self.now;
         let counts = now >= self.warm_up;
+        world.joint_swings().iter().for_each(|(group, proposal)| self.groups.swung.note(group.idx(), *proposal));
         for event in events {
             self.record_event(world, event, now);
             self.society.take_in(world, event, now, counts);
@@ -120,6 +132,7 @@ impl<'s> Record<'s> {
         }
         self.now = now + Ticks(1);
         self.society.observe(world, counts);
+        self.formal_power.observe(world, counts);
         if std::mem::take(&mut self.is_new_report_period) {
             self.period_backlog_sum_ticks = (0.0, 0.0);
         }

@@ -35,6 +35,7 @@ pub const METRICS: &[Metric] = &[
         name: "value delivered a month",
         unit: Unit::MeritPerMonth,
         better: Better::Up,
+        is_headline: true,
         definition: "True value times size of completed work and purchases, per 30 days; in a time series, in the previous 30 \
                      days.",
         source: "guides: resource flow",

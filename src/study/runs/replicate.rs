@@ -3,7 +3,7 @@
 use super::Stopwatch;
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::event::Event;
-use folkmoot_model::metrics::{Columns, Record, StageLedger};
+use folkmoot_model::metrics::{Columns, Record, StageLedger, is_formal_power};
 use folkmoot_model::scenario::{Scenario, overflows};
 use folkmoot_model::world::World;
 use serde::{Deserialize, Serialize};
@@ -120,9 +120,9 @@ struct Buffers<'s> {
 }
 
 impl<'s> Buffers<'s> {
-    fn new(scenario: &'s Scenario, replicate: u64) -> Buffers<'s> {
+    fn new(scenario: &'s Scenario, replicate: u64, record: Record<'s>) -> Buffers<'s> {
         let unswayed_twin = scenario.unmoved.as_deref().map(|unmoved| Simulation::new(unmoved, replicate));
-        Buffers { simulation: Simulation::new(scenario, replicate), unswayed_twin, record: Record::new(scenario) }
+        Buffers { simulation: Simulation::new(scenario, replicate), unswayed_twin, record }
     }
 
     fn reset(&mut self, replicate: u64) {
@@ -226,7 +226,7 @@ impl<'s> Worker<'s> {
         let clock = self.time_limit.map(|limit| (Stopwatch::start(), limit));
         let mut kept = self.scratch.take();
         kept.iter_mut().for_each(|scratch| scratch.reset(run.replicate));
-        let mut scratch = kept.unwrap_or_else(|| Buffers::new(self.scenario, run.replicate));
+        let mut scratch = kept.unwrap_or_else(|| Buffers::new(self.scenario, run.replicate, self.new_record()));
         let every = self.scenario.report_every.0.max(1);
         let mut series = run.series.iter_mut();
         let mut ticks = 0;
@@ -256,6 +256,14 @@ impl<'s> Worker<'s> {
         run.stages = counts.into_iter().map(|n| Some(n as f64)).collect();
         self.scratch = Some(scratch);
         Some(self.non_finite_note(run).map_or((Status::Ok, String::new()), |note| (Status::NonFinite, note)))
+    }
+
+    /// Returns a record that measures formal power only if it is kept.
+    fn new_record(&self) -> Record<'s> {
+        let is_formal = |number: &usize| is_formal_power(&self.columns.at(*number).id);
+        let is_kept = |kept: &Vec<Option<usize>>| kept.iter().chain(&self.series_columns).flatten().any(is_formal);
+        let record = Record::new(self.scenario);
+        if self.selected_columns.as_ref().is_none_or(is_kept) { record } else { record.without_formal_power() }
     }
 
     fn non_finite_note(&self, run: &Run) -> Option<String> {

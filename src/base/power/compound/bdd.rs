@@ -39,10 +39,7 @@ impl Compound {
     /// By counting; `None` where that would take longer than seconds.
     pub(super) fn exact_power_table(&self, group_of: &[usize]) -> Option<PowerTable> {
         let mut bdd = Bdd::from_game(self)?;
-        let mut shapley = vec![0.0; group_of.len()];
-        for (p, weight) in gauss_legendre(group_of.len().div_ceil(2)) {
-            shapley.iter_mut().zip(bdd.win_and_swings(|_| p).1).for_each(|(sum, turns)| *sum += weight * turns);
-        }
+        let mut shapley = bdd.shapley(false);
         // The rarer outcome is counted: next to 1 a float has no digits for it.
         let mostly_carries = bdd.win_and_swings(|_| 0.5).0 > 0.5;
         bdd.leaf_win_probabilities.iter_mut().filter(|_| mostly_carries).for_each(|leaf| *leaf = 1.0 - *leaf);
@@ -72,6 +69,11 @@ impl Compound {
             parties: swings.iter().zip(&shapley).map(|(swings, shapley)| indices([swings / 2.0; 2], *swings, *shapley)).collect(),
             groups: (0..=*group_of.iter().max()?).map(of_group).collect(),
         })
+    }
+
+    /// The Shapley-Shubik index of each player; see [`Compound::quick_shapley`].
+    pub(super) fn exact_shapley(&self, needs_proposer: bool) -> Option<Vec<f64>> {
+        Some(Bdd::from_game(self)?.shapley(needs_proposer))
     }
 
     /// Where those who are `left` cannot change how a stage ends, a tally becomes the first that ends so.
@@ -130,6 +132,16 @@ impl Bdd {
             layers,
             leaf_win_probabilities: tallies.chunks_exact(len).map(|tally| game.win_prob(tally, PanelDraw::Fair)).collect(),
         })
+    }
+
+    /// Integrates the swings. A proposer who is needed has joined with probability `p`, which raises the degree by one.
+    fn shapley(&self, needs_proposer: bool) -> Vec<f64> {
+        let mut shapley = vec![0.0; self.layers.len()];
+        for (p, weight) in gauss_legendre((self.layers.len() + usize::from(needs_proposer)).div_ceil(2)) {
+            let weight = if needs_proposer { weight * p } else { weight };
+            shapley.iter_mut().zip(self.win_and_swings(|_| p).1).for_each(|(sum, turns)| *sum += weight * turns);
+        }
+        shapley
     }
 
     /// Where each player joins with its probability: the mean of the leaves, and by how much each player changes it.

@@ -14,15 +14,17 @@
 //! Shapley, "Simple Games: An Outline of the Descriptive Theory" (1962), compound games.
 
 mod bdd;
+mod quick_shapley;
 mod sampling;
 mod smallest_coalition;
 mod stage_outcome;
 
+pub use quick_shapley::QuickShapley;
 pub use stage_outcome::{Assembly, Seating};
 
 use super::{Acts, Estimate, Method};
 use crate::dice::Stream;
-use crate::rules::route::{advance, begin};
+use crate::rules::route::{Ending, Next, advance, begin, bypass};
 use crate::rules::{Route, Side, Step};
 use crate::units::{Money, PartyId, StageId};
 use serde::Serialize;
@@ -100,6 +102,11 @@ impl CompoundBuilder<'_> {
             Step::Passed => return Ok(Successor::Success),
             Step::Revise(..) | Step::Rejected | Step::Lapsed | Step::Withdrawn => return Ok(Successor::Failure),
         };
+        // Those who want a proposal avoid an optional stage unless passing it saves others, and unless they can pass it.
+        let other_way = bypass(self.route, step, self.cost);
+        if let Some(other_way) = other_way.filter(|_| self.route[stage.idx()].on_pass == Next::Continue) {
+            return self.add_step(other_way);
+        }
         if let Some(known) = self.successor_by_stage[stage.idx()] {
             return Ok(known);
         }
@@ -110,7 +117,8 @@ impl CompoundBuilder<'_> {
         self.n_counters = hurdle.counters.end;
         let mut next = [Successor::Failure; 3];
         for ending in hurdle.endings.iter().flatten() {
-            next[*ending as usize] = self.add_step(advance(self.route, stage, *ending, self.cost, u8::MAX))?;
+            let onward = advance(self.route, stage, *ending, self.cost, u8::MAX);
+            next[*ending as usize] = self.add_step(other_way.filter(|_| *ending != Ending::Pass).unwrap_or(onward))?;
         }
         self.stages.push((hurdle, next));
         Ok(*self.successor_by_stage[stage.idx()].insert(Successor::Hurdle(self.stages.len() - 1)))

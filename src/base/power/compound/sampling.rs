@@ -126,7 +126,7 @@ impl Compound {
                 sums.swing_share.add_sample(own, all);
             }
             stream.shuffle(&mut order);
-            let pivot = self.pivotal_player(&order, stream.uniform());
+            let pivot = order[self.pivotal_place(&order, stream.uniform())];
             equals[class_of[pivot]].n_pivots += 1.0;
             groups[group_of[pivot]].n_pivots += 1.0;
         }
@@ -138,14 +138,18 @@ impl Compound {
         }
     }
 
-    /// The player with whom the chance of carrying rises above a bar, by bisection.
-    fn pivotal_player(&self, mut order: &[usize], bar: f64) -> usize {
-        let mut before = self.tally_players([]);
+    /// The place of the player with whom the chance of carrying rises above a bar, by bisection.
+    pub(super) fn pivotal_place(&self, mut order: &[usize], bar: f64) -> usize {
+        let (mut before, mut place) = (self.tally_players([]), 0);
         while order.len() > 1 {
             let (early, late) = order.split_at(order.len() / 2);
             let with = add_tallies(&before, &self.tally_players(early.iter().copied()));
-            if self.win_prob(&with, PanelDraw::Fair) > bar { order = early } else { (order, before) = (late, with) }
+            if self.win_prob(&with, PanelDraw::Fair) > bar {
+                order = early;
+            } else {
+                (order, before, place) = (late, with, place + early.len());
+            }
         }
-        order[0]
+        place
     }
 }

@@ -7,7 +7,8 @@ use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
 use folkmoot_base::rules::choice::{Choice, Slate};
 use folkmoot_base::rules::round::{Request, Table};
 use folkmoot_base::rules::{Mechanism, Round, Rule};
-use folkmoot_base::units::{BodyId, KindId, Money, Tick, VersionId};
+use folkmoot_base::units::{BodyId, GroupId, KindId, Money, ProposalId, Tick, VersionId};
+use std::ops::Range;
 
 /// What is decided together, and who waits for it. Kept for its buffers.
 #[derive(Clone, Debug, Default)]
@@ -18,6 +19,8 @@ pub(in crate::world) struct Rounds {
     /// What rounds have chosen this morning: it is committed in the evening only, and the next round must not count on it.
     promised_money: Money,
     promised_at: Tick,
+    /// See [`World::joint_swings`].
+    swings: Vec<(GroupId, ProposalId)>,
 }
 
 impl Rounds {
@@ -29,19 +32,27 @@ impl Rounds {
 
     /// Nothing is promised, in the room of another run: whoever needs a list of these clears it first.
     pub fn restarted(mut self: Box<Self>) -> Box<Rounds> {
-        let Rounds { allocation_table, choice_ballots, waiting_proposals, .. } = std::mem::take(&mut *self);
-        *self = Rounds { allocation_table, choice_ballots, waiting_proposals, ..Rounds::default() };
+        let Rounds { allocation_table, choice_ballots, waiting_proposals, mut swings, .. } = std::mem::take(&mut *self);
+        swings.clear();
+        *self = Rounds { allocation_table, choice_ballots, waiting_proposals, swings, ..Rounds::default() };
         self
     }
 }
 
 impl World<'_> {
+    /// Returns the proposals that a funding round or a joint ballot decided in the last tick, each with every group without whose
+    /// ballots it would have been decided the other way.
+    pub(crate) fn joint_swings(&self) -> &[(GroupId, ProposalId)] {
+        self.rounds.as_ref().filter(|rounds| rounds.promised_at.0 + 1 == self.now.0).map_or(&[], |rounds| &rounds.swings)
+    }
+
     /// Decides the rounds that end this morning: each stage of each route is a round of its own. Whether a proposal is
     /// chosen is told to its rule, which has its word on it like any other.
     pub(in crate::world) fn close_funding_rounds(&mut self) {
         let Some(mut rounds) = self.rounds.take() else { return };
         if std::mem::replace(&mut rounds.promised_at, self.now) != self.now {
             rounds.promised_money = Money(0);
+            rounds.swings.clear();
         }
         let root = self.root;
         let kinds =
@@ -82,19 +93,24 @@ impl World<'_> {
 
     /// Each body chooses among what lies before it.
     fn choose_per_body(&mut self, rule: &Choice, rounds: &mut Rounds) {
-        let Rounds { waiting_proposals, choice_ballots, .. } = rounds;
+        let Rounds { waiting_proposals, choice_ballots, swings, .. } = rounds;
         self.sort_by_joint_ballot(waiting_proposals);
         let mut rest = &waiting_proposals[..];
         while let Some(first) = rest.first() {
             let by = self.joint_ballot_key(*first);
             let (together, others) = rest.split_at(rest.partition_point(|slot| self.joint_ballot_key(*slot) <= by));
             self.count_joint_ballots(rule, together, choice_ballots);
+            for (group, absent) in self.groups_that_acted(together) {
+                self.fill_slate(together, &absent, choice_ballots);
+                rule.choose(choice_ballots);
+                swings.extend(self.decided_otherwise(together, &choice_ballots.passes).map(|proposal| (group, proposal)));
+            }
             rest = others;
         }
     }
 
     fn allocate_round_funds(&mut self, rule: &Round, rounds: &mut Rounds) {
-        let Rounds { allocation_table, waiting_proposals, promised_money, .. } = rounds;
+        let Rounds { allocation_table, waiting_proposals, promised_money, swings, .. } = rounds;
         let kind = self.kind_of(self.states[waiting_proposals[0].idx()].proposal);
         let free = self.free_above_reserve(self.scenario.kinds[kind.idx()].uses_reserve);
         // Proposals that a wallet pays for do not need the common pool.
@@ -105,28 +121,62 @@ impl World<'_> {
         let wallets =
             (0..self.scenario.bodies.len()).map(BodyId::at).filter(has_wallet).map(|body| self.treasury.wallet_of(body));
         let free = free + wallets.sum();
-        let World { states, proposals, treasury, .. } = self;
-        allocation_table.clear();
-        allocation_table.requests.extend(waiting_proposals.iter().map(|slot| {
-            let state = &states[slot.idx()];
-            Request { cost: proposals.cost[state.proposal.idx()], count: state.stage_state.count }
+        let free = Money(free.0.saturating_sub(promised_money.0));
+        let budget = if self.treasury.is_limited() { rule.budget.min(free) } else { rule.budget };
+        self.fill_table(rule, waiting_proposals, &(0..0), allocation_table);
+        rule.share_out(budget, allocation_table);
+        for (slot, passes) in waiting_proposals.iter().zip(&allocation_table.passes) {
+            self.states[slot.idx()].stage_state.chosen = Some(*passes);
+            if *passes {
+                *promised_money += self.proposals.cost[self.states[slot.idx()].proposal.idx()];
+            }
+        }
+        for (group, absent) in self.groups_that_acted(waiting_proposals) {
+            self.fill_table(rule, waiting_proposals, &absent, allocation_table);
+            rule.share_out(budget, allocation_table);
+            swings.extend(self.decided_otherwise(waiting_proposals, &allocation_table.passes).map(|proposal| (group, proposal)));
+        }
+    }
+
+    /// Enters the requests and the ballots of all but the `absent` members.
+    fn fill_table(&self, rule: &Round, waiting: &[Slot], absent: &Range<usize>, table: &mut Table) {
+        table.clear();
+        table.requests.extend(waiting.iter().map(|slot| {
+            let ProposalState { proposal, readers, stage_state, .. } = &self.states[slot.idx()];
+            let mut count = stage_state.count;
+            for party in absent.clone() {
+                let side = match readers.act[party] {
+                    StageAction::Yes => &mut count.yes,
+                    StageAction::No => &mut count.no,
+                    StageAction::Abstain => &mut count.abstain,
+                    _ => continue,
+                };
+                *side = *side - stage_state.carries(party);
+            }
+            Request { cost: self.proposals.cost[proposal.idx()], count }
         }));
         if rule.by.asks_who() {
-            for party in 0..states[waiting_proposals[0].idx()].readers.act.len() {
-                allocation_table.add_voter(waiting_proposals.iter().map(|slot| {
-                    let ProposalState { readers, stage_state, .. } = &states[slot.idx()];
+            for party in (0..self.states[waiting[0].idx()].readers.act.len()).filter(|party| !absent.contains(party)) {
+                table.add_voter(waiting.iter().map(|slot| {
+                    let ProposalState { readers, stage_state, .. } = &self.states[slot.idx()];
                     if readers.act[party] == StageAction::Yes { stage_state.weight[party].0 } else { 0 }
                 }));
             }
         }
-        let free = Money(free.0.saturating_sub(promised_money.0));
-        let budget = if treasury.is_limited() { rule.budget.min(free) } else { rule.budget };
-        rule.share_out(budget, allocation_table);
-        for (slot, passes) in waiting_proposals.iter().zip(&allocation_table.passes) {
-            states[slot.idx()].stage_state.chosen = Some(*passes);
-            if *passes {
-                *promised_money += proposals.cost[states[slot.idx()].proposal.idx()];
-            }
-        }
+    }
+
+    /// Returns the groups that cast a ballot on any of the proposals, with their members; none if nobody asks who was decisive.
+    fn groups_that_acted(&self, slots: &[Slot]) -> impl Iterator<Item = (GroupId, Range<usize>)> {
+        let members = self.root.groups.iter().map(|group| group.first.idx()..group.first.idx() + group.n_rows() as usize);
+        (0..).map(GroupId).zip(members).filter(move |(_, members)| {
+            let acts = slots.iter().flat_map(|slot| &self.states[slot.idx()].readers.act[members.clone()]);
+            self.records_pivotality() && acts.copied().any(|act| act != StageAction::None)
+        })
+    }
+
+    /// Returns the proposals for which `passes` differs from what was decided.
+    fn decided_otherwise(&self, slots: &[Slot], passes: &[bool]) -> impl Iterator<Item = ProposalId> {
+        let states = slots.iter().map(|slot| &self.states[slot.idx()]).zip(passes);
+        states.filter(|(state, passes)| state.stage_state.chosen != Some(**passes)).map(|(state, _)| state.proposal)
     }
 }

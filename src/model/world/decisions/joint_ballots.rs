@@ -6,6 +6,7 @@ use crate::world::attention::readers::{Flags, StageAction};
 use crate::world::decisions::slot::Slot;
 use folkmoot_base::rules::choice::{Choice, Mark, Slate};
 use folkmoot_base::units::{PartyId, Weight};
+use std::ops::Range;
 
 impl World<'_> {
     /// Lays what is compared side by side, the oldest first.
@@ -46,21 +47,28 @@ impl World<'_> {
     ///
     /// * `together`: the proposals, the oldest first.
     pub(in crate::world) fn count_joint_ballots(&mut self, rule: &Choice, together: &[Slot], slate: &mut Slate) {
-        slate.clear(together.len(), self.joint_electorate(together));
+        self.fill_slate(together, &(0..0), slate);
+        rule.choose(slate);
         let World { states, parties, events, .. } = self;
-        for p in 0..parties.active.len() {
+        let took_part = |p: &usize| together.iter().any(|slot| states[slot.idx()].readers.act[*p] != StageAction::None);
+        events.extend((0..parties.active.len()).filter(took_part).map(|p| Event::Chose(PartyId::at(p))));
+        for (slot, passes) in together.iter().zip(&slate.passes) {
+            states[slot.idx()].stage_state.chosen = Some(*passes);
+        }
+    }
+
+    /// Enters the ballots of all but the `absent` members.
+    pub(in crate::world) fn fill_slate(&self, together: &[Slot], absent: &Range<usize>, slate: &mut Slate) {
+        slate.clear(together.len(), self.joint_electorate(together));
+        let states = &self.states;
+        for p in (0..self.parties.active.len()).filter(|p| !absent.contains(p)) {
             let took_part = |slot: &&Slot| states[slot.idx()].readers.act[p] != StageAction::None;
             let power: Option<Weight> =
                 together.iter().filter(took_part).map(|slot| states[slot.idx()].stage_state.weight[p]).max();
             if let Some(power) = power {
                 let mark = |slot: &Slot| states[slot.idx()].stage_state.ballots.get(p).copied().unwrap_or_default();
                 slate.add_ballot(together.iter().map(mark), power);
-                events.push(Event::Chose(PartyId::at(p)));
             }
-        }
-        rule.choose(slate);
-        for (slot, passes) in together.iter().zip(&slate.passes) {
-            states[slot.idx()].stage_state.chosen = Some(*passes);
         }
     }
 

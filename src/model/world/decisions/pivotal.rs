@@ -247,6 +247,10 @@ impl World<'_> {
         self.pivot_buffers.disabled = true;
     }
 
+    pub(in crate::world) fn records_pivotality(&self) -> bool {
+        !self.pivot_buffers.disabled
+    }
+
     /// Tells who was decisive in a stage that ends like this, then who could have been.
     pub(in crate::world) fn record_pivotality(&mut self, stage: &Stage, slot: Slot, ending: Ending) {
         let state = &self.states[slot.idx()];
