@@ -40,7 +40,7 @@ use clap::error::ErrorKind;
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use failure::Failure;
 use output::Output;
-use reports::{rule_effect, run_text, stage_table, trace_text};
+use reports::{balance_text, rule_effect, run_text, stage_table, trace_text};
 use std::ffi::OsString;
 use std::path::Path;
 use std::process::ExitCode;

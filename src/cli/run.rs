@@ -16,6 +16,7 @@ const EXAMPLES: &str = "\
 Examples:
   folkmoot new partnership
   folkmoot run partnership.toml
+  folkmoot run partnership.toml --honest --replicates 50 --out output/honest
   folkmoot run partnership.toml --resume          continue after an interruption
   folkmoot run partnership.toml --resume --all    print every metric of a finished folder
   folkmoot run partnership.toml --resume --json   one JSON object, as below
@@ -27,17 +28,18 @@ meaning of every column), the scenario with all defaults written out, plots and 
 scenario, seed and number of runs always give the same bytes, regardless of threads, interruptions
 and the order of execution.
 
-The summary includes a table of what each stage did, by kind of decision, and a sentence on the most
-notable finding; stages.csv has the totals over all runs. A member or group is decisive in a stage
-if the outcome would have been different without them.
+The summary starts with who holds power and how fast decisions are taken. It ends with a table of
+what each stage did, by kind of decision; stages.csv has the totals over all runs. A member or group
+is decisive in a stage if the outcome would have been different without them.
 
 If the scenario names the rule that its question is about, as in
 `without = \"decisions.operational.route.review\"`, each run is repeated without that rule, using
-the same random numbers. The summary then starts with the rule's effect, and without.csv lists the
+the same random numbers. The summary then states the rule's effect, and without.csv lists the
 differences by metric. If `without` names only changes, as in `without = \"changes.need_shifts\"`,
 the summary and recovery.csv also give the time to recover from them.
 
 With --json: {scenario, seed, replicates, model_version, runs_failed, stands_out,
+  power_balance: {groups: [{group, money_given, formal_power, decisions_swung, dependence}], ...},
   stages: [{the columns of stages.csv}],
   timeline: [{change, share_of_runs, median_day, day_range}] if there are changes,
   recovery: [{the columns of recovery.csv}] if `without` names only changes,

@@ -1,5 +1,6 @@
 //! Builds a command line that reproduces a result.
 
+use crate::scenario::NONE;
 use crate::text::quoted;
 use std::fmt::Display;
 use std::path::Path;
@@ -49,8 +50,17 @@ impl Line {
 
     /// With edits of the scenario.
     pub fn sets<'e>(self, edits: impl IntoIterator<Item = &'e Edit>) -> Line {
-        self.option("--set", edits.into_iter().map(|(path, value)| format!("{path}={value}")))
+        let (mut edits, honest) = (Vec::from_iter(edits.into_iter().cloned()), honest_edits());
+        // `--honest` applies after every `--set`, so it can stand only for edits that come last.
+        let is_honest = edits.ends_with(&honest);
+        edits.truncate(edits.len() - if is_honest { honest.len() } else { 0 });
+        self.option("--set", edits.iter().map(|(path, value)| format!("{path}={value}"))).flag("--honest", is_honest)
     }
+}
+
+/// Returns the edits that `--honest` stands for.
+pub fn honest_edits() -> [Edit; 2] {
+    ["adversary", "captured"].map(|path| (path.to_owned(), NONE.to_owned()))
 }
 
 /// Appends the seed to the edits, as a string if it exceeds TOML's integers.

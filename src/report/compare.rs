@@ -100,10 +100,16 @@ impl CompareReport<'_> {
 
 impl Serialize for CompareReport<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let Comparison { standings, pairs, failed } = &self.comparison;
-        let scenarios = self.variants.iter().zip(failed).map(|(variant, failed)| {
+        let Comparison { standings, pairs, failed, balances, .. } = &self.comparison;
+        let scenarios = self.variants.iter().zip(failed).enumerate().map(|(at, (variant, failed))| {
             let command = variant.run_command(self.replicates);
-            json!({ "label": variant.label, "scenario": variant.scenario.name, "command": command, "runs_failed": failed })
+            json!({
+                "label": variant.label,
+                "scenario": variant.scenario.name,
+                "command": command,
+                "runs_failed": failed,
+                "power_balance": balances.get(at),
+            })
         });
         let metrics = standings.iter().map(|scores| (&scores.metric.id, json!({ "n": scores.n, "best": scores.best })));
         let object = json!({

@@ -2,7 +2,7 @@
 
 use super::{json, stage_highlights::highlights};
 use crate::experiment::{Recovery, RunResults};
-use crate::metrics::{Milestone, StageTotals, timeline};
+use crate::metrics::{Milestone, PowerBalance, StageTotals, timeline};
 use crate::runs::MODEL_VERSION;
 use crate::scenario::Scenario;
 use crate::stats::Summary;
@@ -35,6 +35,8 @@ pub struct RunReport<'a> {
     /// The recovery from the changes that `without` names. Not serialised if empty.
     #[serde(skip_serializing_if = "<[Recovery]>::is_empty")]
     pub recovery: &'a [Recovery],
+    /// Who gives the money and who holds power.
+    pub power_balance: PowerBalance,
     /// The complete results. Not serialised.
     #[serde(skip)]
     pub results: &'a RunResults,
@@ -43,10 +45,8 @@ pub struct RunReport<'a> {
 impl<'a> RunReport<'a> {
     /// Reports the results that [`conduct`](crate::experiment::conduct) returned for a scenario.
     pub fn new(scenario: &'a Scenario, results: &'a RunResults) -> Self {
-        let first_days = |id: &str| {
-            let days = results.findings.iter().find(|finding| finding.metric.id == id)?.summary?;
-            Some((days.n, [days.q05, days.q50, days.q95]))
-        };
+        let summary = |id: &str| results.findings.iter().find(|finding| finding.metric.id == id)?.summary;
+        let first_days = |id: &str| summary(id).map(|days| (days.n, [days.q05, days.q50, days.q95]));
         RunReport {
             scenario: &scenario.name,
             seed: scenario.seed,
@@ -58,6 +58,7 @@ impl<'a> RunReport<'a> {
             runs_failed: results.runs.failed(),
             timeline: timeline(scenario, results.runs.ok, first_days),
             recovery: &results.recovery,
+            power_balance: PowerBalance::new(scenario, |id| Some(summary(id)?.mean)),
             results,
         }
     }

@@ -1,19 +1,24 @@
 //! Loads the scenario named on the command line, applies edits and prints warnings once.
 
 use crate::cli::{Failure, messages};
+use crate::report::command_line::honest_edits;
 use crate::scenario::{Problem, Scenario};
 use clap::{Arg, ArgAction, ArgMatches, Command};
 use std::path::Path;
 
 pub use crate::report::command_line::{Edit, with_seed};
 
-/// The edits of `--set`, followed by that of `--under`, which sets the scenario key `under`.
+/// The edits of `--set`, followed by those of `--honest` and of `--under`, which sets the scenario key `under`.
 pub struct EditOptions(Vec<Edit>);
 
 impl EditOptions {
     /// Returns the option that gave the first edit.
     pub fn first_flag(&self) -> &'static str {
-        if self.first().is_some_and(|(path, _)| path == "under") { "--under" } else { "--set" }
+        match self.first() {
+            Some((path, _)) if path == "under" => "--under",
+            _ if self.starts_with(&honest_edits()) => "--honest",
+            _ => "--set",
+        }
     }
 }
 
@@ -41,6 +46,7 @@ impl clap::Args for EditOptions {
         let under = "Freeze the rules and members as they are under these changes and their prerequisites; `none` for day 0";
         command
             .arg(option("set", "PATH=VALUE").value_parser(edit).help(set))
+            .arg(Arg::new("honest").long("honest").action(ArgAction::SetTrue).help("Remove the adversary: nobody is dishonest"))
             .arg(option("under", "CHANGE,...").value_parser(change_names).help(under))
     }
 
@@ -57,7 +63,8 @@ impl clap::FromArgMatches for EditOptions {
             let is_toml = toml::de::DeValue::parse(&names).is_ok();
             ("under".to_owned(), if is_toml { toml::Value::String(names).to_string() } else { names })
         });
-        Ok(EditOptions(matches.get_many::<Edit>("set").into_iter().flatten().cloned().chain(under).collect()))
+        let honest = matches.get_flag("honest").then(honest_edits).into_iter().flatten();
+        Ok(EditOptions(matches.get_many::<Edit>("set").into_iter().flatten().cloned().chain(honest).chain(under).collect()))
     }
 
     fn update_from_arg_matches(&mut self, matches: &ArgMatches) -> Result<(), clap::Error> {

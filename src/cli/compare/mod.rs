@@ -19,17 +19,18 @@ use std::process::ExitCode;
 const EXAMPLES: &str = "\
 Examples:
   folkmoot new partnership
-  folkmoot new board_approval
-  folkmoot compare partnership.toml board_approval.toml --replicates 200
+  folkmoot new funder_control
+  folkmoot compare funder_control.toml partnership.toml --honest
   folkmoot compare partnership.toml \\
       --with 'week:decisions.operational.route.review.optimistic.window=\"7 days\"'
   folkmoot compare partnership.toml --with three:people.core.count=3 --with six:people.core.count=6
-  folkmoot compare partnership.toml board_approval.toml \\
+  folkmoot compare partnership.toml funder_control.toml \\
       --metrics harm_passed_share,delay_median_days --out output/comparison
 
-The output starts with a verdict on the headline metrics. The table shows ten rows: the headline
-metrics that differ significantly, and the largest other differences relative to the variation
-between runs. --all shows every row, and so does --metrics for the metrics that it names.
+The output starts with a verdict on the headline metrics, and the balance of power under each rule
+set. The table shows ten rows: the headline metrics that differ significantly, and the largest other
+differences relative to the variation between runs. --all shows every row, and so does --metrics for
+the metrics that it names.
 
 All rule sets use common random numbers and the seed of the first scenario, so in each run the same
 members face the same ideas. The columns are:
@@ -56,8 +57,9 @@ that the recommendation depends on; with --out it writes assumptions.csv.
 With --out, finished runs survive an interruption: repeat the command with --resume to continue.
 
 With --out: contrasts.csv (a row per pair and metric), changes.csv (a row per kind of change) and
-plots/contrasts_A_B.svg and .png. With --json one object:
-  {seed, replicates, model_version, scenarios: [{label, scenario, command, runs_failed}],
+plots/contrasts_A_B, plots/power and plots/front as SVG and PNG. With --json one object:
+  {seed, replicates, model_version,
+   scenarios: [{label, scenario, command, runs_failed, power_balance}],
    metrics: {id: {n, best: [share]}},
    pairs: [{a, b, metrics: {id: {n, a, b, difference, low, high, method, variance_ratio, p, p_holm}},
      warning, fates: {submitted_a, submitted_b, matched, changed, changes: [{from, to, n, harmful,

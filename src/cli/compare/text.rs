@@ -1,6 +1,7 @@
 //! Text output of `compare`.
 
 use super::verdict::{self, format_difference};
+use crate::cli::balance_text;
 use crate::cli::number_format::{aligned_table, count, in_currency, value, with_unit};
 use crate::cli::trace_text::wrapped;
 use crate::experiment::compare::{Change, Contrast, Pair};
@@ -29,6 +30,9 @@ pub fn render(report: &CompareReport, all: bool) -> String {
     );
     for (variant, failed) in report.variants.iter().zip(&report.comparison.failed).filter(|(_, failed)| **failed > 0) {
         text += &format!("{failed} runs of {} failed and are not counted.\n", variant.label);
+    }
+    for (letter, balance) in ('A'..).zip(&report.comparison.balances) {
+        text += &format!("\nPower in {letter}\n{}{}", balance_text::render_headline(balance), balance_text::render_table(balance));
     }
     for pair in &report.comparison.pairs {
         text += &pair_section(report, pair, all);

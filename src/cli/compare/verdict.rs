@@ -8,6 +8,9 @@ use folkmoot_base::format;
 
 const GROSS_LOSS: &str = "drained_share";
 
+/// The metrics of power and throughput that come first, before the money lost.
+const LEADING: [&str; 4] = ["formal_power_top", "delivered_value_per_month", "delay_median_days", "funder_dependence"];
+
 /// Rows of the table without `--all`.
 const MAX_ROWS: usize = 10;
 
@@ -22,7 +25,7 @@ pub fn describe_verdict(report: &CompareReport, pair: &Pair) -> String {
     let kind = if report.has_chosen_metrics { "chosen" } else { "headline" };
     let significant = ranked_differences(pair).into_iter().filter(|contrast| is_significant(contrast));
     let (mut main, others): (Vec<_>, Vec<_>) = significant.partition(|contrast| is_verdict_metric(report, contrast));
-    main.sort_by_key(|contrast| !is_loss(report, contrast));
+    main.sort_by_key(|contrast| lead_rank(report, contrast));
     if main.is_empty() {
         let runs = count(report.replicates as usize, "run", "runs");
         let none = format!("No {kind} metric differs significantly between {a} and {b} in {runs}.");
@@ -32,21 +35,21 @@ pub fn describe_verdict(report: &CompareReport, pair: &Pair) -> String {
         };
     }
     let number = count(main.len(), &format!("{kind} metric"), &format!("{kind} metrics"));
-    let lead = if main.len() > MAX_STATED_DIFFS { ". The largest differences" } else { "" };
+    let lead = if main.len() > MAX_STATED_DIFFS { ", among them" } else { "" };
     let stated: Vec<String> = main.iter().take(MAX_STATED_DIFFS).map(|contrast| describe_difference(report, contrast)).collect();
     let is_unchanged_loss = |contrast: &Contrast| {
         is_loss(report, contrast) && !is_significant(contrast) && contrast.paired.is_some_and(|loss| loss.a.max(loss.b) > 0.0)
     };
-    let loss = if pair.contrasts.iter().any(is_unchanged_loss) { "The money lost does not differ significantly. " } else { "" };
-    format!("{loss}Compared with {a}, {b} differs significantly in {number}{lead}: {}.", stated.join("; "))
+    let loss = if pair.contrasts.iter().any(is_unchanged_loss) { " The money lost does not differ significantly." } else { "" };
+    format!("Compared with {a}, {b} differs significantly in {number}{lead}: {}.{loss}", stated.join("; "))
 }
 
-/// Returns the rows of the short table: the money lost, the significant headline metrics, then the largest other differences.
+/// Returns the rows of the short table: power, throughput and the money lost, the other significant headline metrics, then the largest other differences.
 pub fn largest_differences<'p>(report: &CompareReport, pair: &'p Pair) -> Vec<&'p Contrast> {
     let mut rows = ranked_differences(pair);
     // Without controls, the net loss only repeats the share stolen.
     rows.retain(|contrast| report.metric(contrast).id != NET_LOSS || is_verdict_metric(report, contrast));
-    rows.sort_by_key(|contrast| (!is_loss(report, contrast), !(is_significant(contrast) && is_verdict_metric(report, contrast))));
+    rows.sort_by_key(|contrast| (lead_rank(report, contrast), !(is_significant(contrast) && is_verdict_metric(report, contrast))));
     rows.truncate(MAX_ROWS);
     rows
 }
@@ -80,7 +83,13 @@ fn is_verdict_metric(report: &CompareReport, contrast: &Contrast) -> bool {
         || metric.is_plain() && metric.is_headline && !is_superseded
 }
 
-/// Whether this is the money lost, which comes first: net of recovery where controls are in use.
+/// Returns the place of a metric among those that come first; the others follow.
+fn lead_rank(report: &CompareReport, contrast: &Contrast) -> usize {
+    let leading = LEADING.iter().position(|id| *id == report.metric(contrast).id);
+    leading.unwrap_or(LEADING.len() + usize::from(!is_loss(report, contrast)))
+}
+
+/// Whether this is the money lost: net of recovery where controls are in use.
 fn is_loss(report: &CompareReport, contrast: &Contrast) -> bool {
     [NET_LOSS, GROSS_LOSS].contains(&report.metric(contrast).id.as_str()) && is_verdict_metric(report, contrast)
 }
@@ -94,7 +103,11 @@ fn describe_difference(report: &CompareReport, contrast: &Contrast) -> String {
     let (up, down) = if matches!(metric.unit, Unit::Days) { ("longer", "shorter") } else { ("higher", "lower") };
     let direction = if is_higher { up } else { down };
     let judgement = metric.better.more().map_or("", |more| if more == is_higher { " (better)" } else { " (worse)" });
-    format!("{}, {size}{} {direction}{judgement}", metrics::name(&metric.id), difference_suffix(metric.unit))
+    // Value has no unit that a reader knows.
+    let of_value = contrast.paired.filter(|value| metric.unit == Unit::MeritPerMonth && value.a > 0.0 && value.b > 0.0);
+    let relative = of_value.map(|value| format::whole_percent(value.difference.abs() / value.a));
+    let size = relative.unwrap_or_else(|| format!("{size}{}", difference_suffix(metric.unit)));
+    format!("{}, {size} {direction}{judgement}", metrics::name(&metric.id))
 }
 
 /// The difference with a sign and its interval, all three with the digits that help the largest. Shares are in points.

@@ -9,9 +9,12 @@ mod text;
 pub use crate::report::power::{sheet, stages};
 
 use super::command_line::{Line, file_name};
+use super::run_options::{self, STOP};
 use super::scenario::{self, EditOptions};
 use super::{Failure, Output, messages};
+use crate::experiment::{BESIDE, measure_power};
 use crate::report::power::PowerReport;
+use crate::scenario::Scenario;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
@@ -23,7 +26,7 @@ Examples:
   printf 'name,weight\\nAda,5\\nBen,4\\nCy,3\\n' > shares.csv
   folkmoot power --file shares.csv --quota 2/3 --json
   folkmoot new partnership
-  folkmoot power partnership.toml                across all stages of a decision, then by stage
+  folkmoot power partnership.toml                balance of power, then by route and by stage
   folkmoot power partnership.toml --out power/   whole_way.csv, power.csv by stage, plots
 
 A quota is a number of votes (`8`) or a share of all votes (`60%`, `2/3`). Reaching it is enough.
@@ -42,9 +45,12 @@ Indices for each seat:
 The last three are computed for up to 20 seats. Indices are exact if counting takes only seconds,
 and otherwise sampled, with 95 % intervals; the output states which method was used.
 
-For a scenario, every member is assumed to vote for or against, with the weights at the start of
-replicate 0. The first part of the output covers all stages together, for each kind and size of
-decision: who can carry a proposal, who can stop it, how much power electing a body gives, and the
+For a scenario, the output starts with the balance of power that `run` reports: formal power,
+decisions swung and dependence on a funder, as means over simulated runs.
+
+In the two parts that follow, every member is assumed to vote for or against, with the weights at
+the start of replicate 0. The first covers all stages together, for each kind and size of decision:
+who can carry a proposal, who can stop it, how much power electing a body gives, and the
 indices of each member and group. A group's Banzhaf and Shapley indices are the sums over its
 members; for the other three indices the group votes as a bloc. Motions to dismiss or remove a
 member are listed too, and so are the limits, wallets and reserve that bound what can be paid.
@@ -59,13 +65,15 @@ can amend the rules. Then follows what each change alters. JSON has these tables
 CSV files gain the column `under`.
 
 With --json: {quota, total, ..., seats: [{name, weight, banzhaf, ...}]}, or for a scenario
-{scenario, seed, replicate, whole_way: [...], stages: [...]}. An index is {value, low, high}. For a
-single body it also has `exact`: a fraction, or null if it was sampled or a panel is drawn.";
+{scenario, seed, replicate, whole_way: [...], stages: [...], power_balance, replicates}. An index is
+{value, low, high}. For a single body it also has `exact`: a fraction, or null if it was sampled or
+a panel is drawn.";
 
-/// Compute a priori voting power: Banzhaf, Shapley-Shubik and other indices
+/// Show who holds power: the balance between groups, and Banzhaf, Shapley-Shubik and other indices
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 #[command(mut_arg("set", |set| set.requires("scenario")), mut_arg("under", |under| under.requires("scenario")))]
+#[command(mut_arg("honest", |honest| honest.requires("scenario")))]
 pub struct Args {
     /// Scenario file; reports voting power for every kind of decision and every stage
     scenario: Option<PathBuf>,
@@ -95,6 +103,12 @@ pub struct Args {
     /// Random seed for sampled indices [default: 1, or the scenario's seed]
     #[arg(long, value_name = "S")]
     seed: Option<u64>,
+    /// Runs for the balance of power; 0 leaves it out [default: from the scenario, fewer if it is large]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(..=BESIDE), requires = "scenario")]
+    replicates: Option<u64>,
+    /// Number of threads; results do not depend on it [default: one per core]
+    #[arg(long, value_name = "T", requires = "scenario")]
+    threads: Option<std::num::NonZeroUsize>,
     /// Print one JSON object instead of text
     #[arg(long)]
     pub json: bool,
@@ -137,10 +151,20 @@ fn run_on_weights(args: &Args) -> Result<ExitCode, Failure> {
 
 fn run_on_scenario(args: &Args, path: &std::path::Path) -> Result<ExitCode, Failure> {
     let scenario = scenario::load(path, &scenario::with_seed(&args.sets, args.seed))?;
-    let report = PowerReport::new(&scenario);
+    let replicates = args.replicates.unwrap_or_else(|| default_replicates(&scenario));
+    let measure = || measure_power(&scenario, replicates, run_options::thread_count(args.threads), &STOP);
+    let power_balance = (replicates > 0).then(measure).transpose()?.flatten();
+    let report = PowerReport { power_balance, replicates, ..PowerReport::new(&scenario) };
     let output = Output::new(args.json, || scenario_text::render_report(&scenario, &report), || &report);
     let Some(folder) = &args.out else { return output.print() };
     export::attach_files(output, &report, folder, args.force, &reproducing_command(args))?.deliver(folder, folder)
+}
+
+/// Returns the scenario's number of runs, or as many as take some seconds.
+fn default_replicates(scenario: &Scenario) -> u64 {
+    const MAX_MEMBER_DAYS: u64 = 200_000_000;
+    let member_days = scenario.demand.parties.max(10).saturating_mul(scenario.horizon.0.into());
+    u64::from(scenario.replicates).min(MAX_MEMBER_DAYS / member_days.max(1))
 }
 
 /// Returns the command that reproduces the result, without `--out`.

@@ -1,7 +1,8 @@
 //! Text output of `power` for a scenario: power over whole routes, then by stage.
 
 use super::text::{index, label, render_sheet};
-use crate::cli::number_format::{aligned_table, header_row};
+use crate::cli::balance_text;
+use crate::cli::number_format::{aligned_table, count, header_row};
 use crate::cli::trace_text::{wrapped, wrapped_after};
 use crate::control::ABOVE_LIMIT;
 use crate::power::{Estimate, Method};
@@ -30,35 +31,38 @@ fn describe_finding(scenario: &Scenario, routes: &[RoutePower]) -> Option<String
     let kind = &scenario.kinds[scenario.sources[scenario.dearest_source()?.idx()].kind.idx()].name;
     let is_payable = |route: &&RoutePower| route.motion.is_none() && route.no_power_because != Some(ABOVE_LIMIT);
     let route = routes.iter().filter(|route| route.kind == *kind).filter(is_payable).min_by_key(|it| Reverse(it.cost.above))?;
-    let GamePower { groups, parties, carry, stop, method, .. } = route.power.as_ref()?;
-    // That one group has all of it is no news.
-    let major = groups.iter().map(|it| (it, it.indices.shapley_shubik)).find(|(_, share)| share.low > 0.5 && share.value < 0.995);
-    let about = if *method == Method::Exact { "" } else { "about " };
-    let major = major.map_or_else(String::new, |(it, share)| {
-        format!("; {about}{} of the power (Shapley) is held by the {}", whole_percent(share.value), scenario.called(&it.group))
-    });
+    let GamePower { parties, carry, stop, .. } = route.power.as_ref()?;
     let (what, n) = (decisions(&scenario.called(kind)) + &route_qualifiers(scenario, route), parties.len());
     let [carry, stop] = [carry, stop].map(|can| can.smallest.len());
     let when = if scenario.live_changes().is_empty() { "" } else { " on day 0" };
     let sentence = format!(
-        "In {what}{when}, {carry} of the {n} members with a say can carry a proposal against all others and {stop} can stop it{major}."
+        "In {what}{when}, {carry} of the {n} members with a say can carry a proposal against all others and {stop} can stop it."
     );
     Some(wrapped(&message_line(&sentence), "") + "\n")
 }
 
 /// Renders a scenario's report: the main finding, each route, each stage, and what each change alters.
 pub fn render_report(scenario: &Scenario, report: &PowerReport) -> String {
-    let mut text = describe_finding(scenario, &report.whole_way).unwrap_or_default();
+    let mut text = report.power_balance.as_ref().map(balance_text::render_headline).unwrap_or_default();
+    text.extend(describe_finding(scenario, &report.whole_way));
     text.extend(report.whole_way.iter().filter_map(|route| describe_amendment(scenario, route)));
     text += &format!("{}\n{}\n", scenario.name, scenario.question);
-    text += &format!("Members and weights are taken from the start of replicate 0, seed {}.\n", scenario.seed);
+    text += &match &report.power_balance {
+        Some(balance) => {
+            let runs = count(report.replicates as usize, "run", "runs");
+            let (table, legend) = (balance_text::render_table(balance), wrapped(balance_text::LEGEND, ""));
+            format!("\nBALANCE OF POWER\nMeans of {runs}, seed {}.\n{table}{legend}\n", scenario.seed)
+        }
+        None => "No run is simulated; `--replicates N` adds the balance of power.\n".to_owned(),
+    };
+    text += &format!("Below, members and weights are taken from the start of replicate 0, seed {}.\n", scenario.seed);
     if !scenario.live_changes().is_empty() {
         let names = Vec::from_iter(report.changes.iter().map(|change| scenario.called(&change.under)));
         let later = match names.is_empty() {
             true => "No change alters them.".to_owned(),
             false => format!("What changes follows at the end, for {}.", list(&names)),
         };
-        text += &wrapped(&message_line(&format!("The first tables are for day 0, and count only who is there. {later}")), "");
+        text += &wrapped(&message_line(&format!("The next tables are for day 0, and count only who is there. {later}")), "");
     }
     text += &format!("\nPOWER ACROSS ALL STAGES\n{}", wrapped(COALITION_NOTE, ""));
     text.extend(report.whole_way.iter().map(|route| route_text(scenario, route)));

@@ -9,6 +9,13 @@ use folkmoot_base::format;
 const GROSS_LOSS: &str = "drained_share";
 const DISHONEST_PAID: &str = "harm_passed_share_adversary";
 
+/// A smaller shift of formal power is not mentioned.
+const MIN_POWER_SHIFT: f64 = 0.03;
+const POWER_WORDING: [&str; 2] = ["the most powerful member holds # % of the formal power", "# %"];
+
+/// How the wait for one kind of decision is called, before the kind.
+const WAIT_CALLED: &str = "the time to a decision on ";
+
 /// The metrics of harm and their wording, with `#` for the percentage. The first that applies is stated with and without the rule.
 const HARM_METRICS: [(&str, &str, &str); 4] = [
     (NET_LOSS, "# % of all money is stolen and not recovered", "# %"),
@@ -98,15 +105,22 @@ pub fn describe_rule_effect(rules: &[String], differences: &[(String, Paired)], 
     let others = SIDE_EFFECT_METRICS.iter().filter(|besides| harm.is_none_or(|(id, ..)| id != besides.0));
     let others = CONTROL_COSTS.iter().filter(|cost| controls.contains(&cost.0)).chain(others);
     let besides: Vec<_> = others.flat_map(|besides| side_effect_differences(besides, differences, currency)).collect();
-    let mut all = besides.iter().map(|(_, paired)| paired).chain(harm.iter().map(|(.., paired)| paired)).peekable();
+    let (power, value) = (of("formal_power_top"), of("delivered_value_per_month"));
+    let all = besides.iter().map(|(_, paired)| paired).chain(harm.iter().map(|(.., paired)| paired));
+    let mut all = all.chain(&power).chain(&value).peekable();
     let Some(runs) = all.peek().map(|paired| paired.n) else { return format!("No run measures the effect of {rule}.") };
     if all.all(|paired| significance(paired) == Significance::Identical) {
         let runs = if runs == 1 { "in this one run".to_owned() } else { format!("in any of {runs} runs") };
         return format!("Removing {rule} changes neither the outcomes nor the time to a decision {runs}.");
     }
     let mut sentences = Vec::from_iter((runs == 1).then(|| "One run is too few for a conclusion.".to_owned()));
-    sentences.extend(harm.map(|(_, what, paired)| describe_harm_rates(&rule, what, &paired)));
-    let mut insignificant = Vec::new();
+    let it = if rules.len() > 1 { "them" } else { "it" };
+    let is_significant = |paired: &Paired| significance(paired) == Significance::Significant;
+    let shift = power.filter(|power| is_significant(power) && power.difference.abs() >= MIN_POWER_SHIFT);
+    sentences.extend(shift.map(|power| describe_shares((&rule, it), POWER_WORDING, &power)));
+    sentences.extend(value.filter(is_significant).map(|value| describe_value(&rule, &value)));
+    sentences.extend(harm.map(|(_, what, paired)| describe_shares((&rule, it), what, &paired)));
+    let mut insignificant = Vec::from_iter(value.filter(|value| !is_significant(value)).map(|_| "the value delivered".to_owned()));
     for ((called, factor, [less, more]), paired) in &besides {
         match significance(paired) {
             Significance::Significant => {
@@ -120,6 +134,10 @@ pub fn describe_rule_effect(rules: &[String], differences: &[(String, Paired)], 
             Significance::Identical | Significance::NotSignificant => insignificant.push(called.clone()),
         }
     }
+    // The waits of several kinds are named together.
+    let waits: Vec<String> = insignificant.extract_if(.., |called| called.starts_with(WAIT_CALLED)).collect();
+    let kinds: Vec<String> = waits.iter().map(|called| called[WAIT_CALLED.len()..].to_owned()).collect();
+    insignificant.extend((!kinds.is_empty()).then(|| format!("{WAIT_CALLED}{}", joined(&kinds, "or"))));
     if !insignificant.is_empty() {
         sentences.push(format!("There is no significant difference in {}.", joined(&insignificant, "or")));
     }
@@ -148,8 +166,14 @@ fn side_effect_differences(
     if by_kind.is_empty() { overall.collect() } else { by_kind }
 }
 
+/// States the change in the value delivered: in percent if both values are positive.
+fn describe_value(rule: &str, value: &Paired) -> String {
+    let size = (value.a > 0.0 && value.b > 0.0).then(|| format!("{} % ", format_effect_size(100.0 * value.difference.abs() / value.a)));
+    format!("With {rule}, {}{} value is delivered.", size.unwrap_or_default(), if value.difference < 0.0 { "less" } else { "more" })
+}
+
 /// States a share without the rule and with it, each in its wording.
-fn describe_harm_rates(rule: &str, wording: [&str; 2], paired: &Paired) -> String {
+fn describe_shares((rule, it): (&str, &str), wording: [&str; 2], paired: &Paired) -> String {
     let [without, with] = [100.0 * paired.a, 100.0 * paired.b];
     let real = significance(paired) == Significance::Significant;
     // As many digits as tell the two apart; what happens now and then is not 0.
@@ -160,7 +184,7 @@ fn describe_harm_rates(rule: &str, wording: [&str; 2], paired: &Paired) -> Strin
     };
     let end = if real { "" } else { " (no significant difference)" };
     format!(
-        "Without {rule}, {}; with it, {}{end}.",
+        "Without {rule}, {}; with {it}, {}{end}.",
         wording[0].replace('#', &shown(without)),
         wording[1].replace('#', &shown(with))
     )

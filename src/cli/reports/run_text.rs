@@ -1,5 +1,6 @@
 //! Text output of `run` and `replay`: the metrics, grouped by the question that they answer.
 
+use super::balance_text;
 use super::timeline_text::{render_recovery, render_timeline};
 use crate::cli::number_format::{aligned_table, count, in_currency, is_percent, unit_suffix, value, with_unit};
 use crate::cli::rule_effect::describe_rule_effect;
@@ -12,6 +13,7 @@ use crate::report::RunReport;
 use crate::scenario::Scenario;
 use crate::stats::{Interval, Method, Summary};
 use crate::story::words::length;
+use folkmoot_base::format::trimmed;
 
 /// Metrics that are broken down by cause: the id, the opening words, and the metric and name of each cause.
 const CAUSE_BREAKDOWNS: [(&str, &str, [(&str, &str); 3]); 2] = [
@@ -30,6 +32,7 @@ pub fn render(report: &RunReport, scenario: &Scenario, again: &str, all: bool) -
     if !scenario.question.is_empty() {
         text += &format!("{}\n", scenario.question);
     }
+    text += &format!("\n{}{}", balance_text::render_headline(&report.power_balance), describe_throughput(&finished.findings));
     let controls = control_metrics([scenario]);
     if !scenario.without.is_empty() {
         text += &format!(
@@ -50,7 +53,8 @@ pub fn render(report: &RunReport, scenario: &Scenario, again: &str, all: bool) -
     let first = |metric: &Column| metric.is_headline && (attacked || metric.topic != Topic::Theft) || is_of_controls(metric);
     let shown = plain.clone().filter(|finding| all || first(&finding.metric));
     let rows = shown.clone().map(|finding| (finding.metric.topic, metric_row(finding, finished, &scenario.currency)));
-    text += &group_by_question(rows.collect());
+    let balance = format!("{}{}\n", balance_text::render_table(&report.power_balance), wrapped(balance_text::LEGEND, "  "));
+    text += &group_by_question(rows.collect(), &balance);
     text += &render_timeline(scenario, report);
     text += &render_recovery(scenario, report.recovery);
     text += &stage_table::render(scenario, report);
@@ -60,6 +64,15 @@ pub fn render(report: &RunReport, scenario: &Scenario, again: &str, all: bool) -
         text += &format!("{n} of {of} metrics; add --resume --all to print them all without simulating again.\n");
     }
     text + &format!("summary.csv also has metrics for each group and kind of decision.\nTo reproduce: {again}\n")
+}
+
+/// States how many proposals are decided and how long they wait; nothing if none is decided.
+fn describe_throughput(findings: &[Finding]) -> String {
+    let means = ["decisions_per_month", "delay_median_days", "delay_p90_days"].map(|id| metric_mean(findings, id));
+    let [Some(rate), Some(median), Some(long)] = means else { return String::new() };
+    let [rate, median, long] = [rate, median, long].map(|number| trimmed(number, usize::from(number < 9.95)));
+    let days = |number: &str| format!("{number} {}", if number == "1" { "day" } else { "days" });
+    wrapped(&format!("Decisions a month: {rate}. Half are taken within {}, nine in ten within {}.", days(&median), days(&long)), "")
 }
 
 /// Why an organisation may look safe and quick that only does nothing, or drained when little was taken.
@@ -109,14 +122,16 @@ pub fn render_single_run(columns: &[Column], values: &[Option<f64>]) -> String {
         [format!("  {}", column.id), shown.unwrap_or_else(|| "no value".to_owned()), column.definition.clone()]
     };
     let plain = columns.iter().zip(values).filter(|(column, _)| column.is_plain());
-    group_by_question(plain.map(|one| (one.0.topic, row(one))).collect())
+    group_by_question(plain.map(|one| (one.0.topic, row(one))).collect(), "")
 }
 
-/// Rows under the questions that they answer.
-fn group_by_question<const N: usize>(mut rows: Vec<(Topic, [String; N])>) -> String {
-    rows.sort_by_key(|(topic, _)| *topic);
-    let section =
-        |rows: &[(Topic, [String; N])]| format!("\n{}\n{}", rows[0].0.question(), aligned_table(rows.iter().map(|(_, row)| row)));
+/// Rows under the questions that they answer; `balance` opens the section on power.
+fn group_by_question<const N: usize>(mut rows: Vec<(Topic, [String; N])>, balance: &str) -> String {
+    rows.sort_by_key(|(topic, _)| topic.rank());
+    let section = |rows: &[(Topic, [String; N])]| {
+        let opening = if rows[0].0 == Topic::Power { balance } else { "" };
+        format!("\n{}\n{opening}{}", rows[0].0.question(), aligned_table(rows.iter().map(|(_, row)| row)))
+    };
     rows.chunk_by(|one, next| one.0 == next.0).map(section).collect()
 }
 

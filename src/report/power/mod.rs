@@ -5,6 +5,7 @@ pub mod routes;
 pub mod sheet;
 pub mod stages;
 
+use crate::metrics::PowerBalance;
 use crate::scenario::{ChangeSet, Scenario};
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -28,6 +29,10 @@ pub struct PowerReport {
     /// The changes that alter any of the above, each after its prerequisites.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub changes: Vec<PowerUnderChange>,
+    /// The three measures of power, from [`measure_power`](crate::experiment::measure_power); [`PowerReport::new`] leaves it out.
+    pub power_balance: Option<PowerBalance>,
+    /// The number of runs behind `power_balance`.
+    pub replicates: u64,
 }
 
 /// Voting power while a change and its prerequisites are in force, among the members whom they leave.
@@ -109,6 +114,6 @@ impl PowerReport {
     fn at_the_start(scenario: &Scenario) -> Self {
         let (whole_way, stages) = (routes::power_of_all_routes(scenario), stages::of(scenario));
         let (seed, dismissal) = (scenario.seed.to_string(), crate::story::control::dismissal_without_motion(scenario));
-        PowerReport { scenario: scenario.name.clone(), seed, replicate: 0, whole_way, stages, dismissal, changes: Vec::new() }
+        PowerReport { scenario: scenario.name.clone(), seed, replicate: 0, whole_way, stages, dismissal, changes: Vec::new(), power_balance: None, replicates: 0 }
     }
 }

@@ -47,22 +47,24 @@ pub(super) fn run_counterfactual(
     watch: &mut RunContext,
 ) -> Result<(), Halt> {
     let waits = wait_metrics_of_rule(request.scenario, other);
-    let plain = columns.iter().enumerate().filter(|(_, column)| column.is_plain() || waits.contains(&column.id));
-    let (places, metrics): (Vec<usize>, Vec<String>) = plain.map(|(place, column)| (place, column.id.clone())).unzip();
+    let plain = columns.iter().filter(|column| column.is_plain() || waits.contains(&column.id));
+    let metrics: Vec<String> = plain.map(|column| column.id.clone()).collect();
     let scenarios = [other.clone(), request.scenario.clone()];
     let replicates = request.replicates.min(BESIDE);
     let contest = Contest { scenarios: &scenarios, metrics: &metrics, replicates, threads: request.how.threads };
+    let ids = contest.kept_metrics();
+    let places: Vec<Option<usize>> = ids.iter().map(|id| columns.iter().position(|column| column.id == *id)).collect();
     let mut stored_values: Vec<Vec<Option<f64>>> = Vec::new();
     rows.each_row_of(&(0..columns.len()), |row, cells| {
         if (row as u64) < replicates {
-            stored_values.push(places.iter().map(|place| Some(cells[*place]).filter(|value| !value.is_nan())).collect());
+            stored_values.push(places.iter().map(|place| Some(cells[(*place)?]).filter(|value| !value.is_nan())).collect());
         }
     })?;
     let (mut kept, before) = contest.checkpoint(folder.path(), true)?;
     before.iter().for_each(|_| (watch.report)(Progress::Without));
     let (stop, stored_values) = (watch.stop, &stored_values);
     let worker = || {
-        let mut worker = Worker::new(other, stop).without_series().with_metrics(&metrics).with_limit(request.how.limit);
+        let mut worker = Worker::new(other, stop).without_series().with_metrics(&ids).with_limit(request.how.limit);
         move |replicate| {
             let run = worker.run(replicate)?;
             let runs = vec![(run.status, run.metrics), (Status::Ok, stored_values[replicate as usize].clone())];

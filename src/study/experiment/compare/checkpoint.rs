@@ -12,9 +12,9 @@ impl Contest<'_> {
     /// # Errors
     /// As [`Checkpoint::open`].
     pub fn checkpoint(&self, folder: &Path, resume: bool) -> Result<(Checkpoint<Heat>, Vec<Heat>), Error> {
-        let n = self.scenarios.len();
+        let (n, n_values) = (self.scenarios.len(), self.kept_metrics().len());
         let fits = |replicate: u64, round: &Heat| {
-            let has_all = round.runs.iter().all(|(_, values)| values.len() == self.metrics.len());
+            let has_all = round.runs.iter().all(|(_, values)| values.len() == n_values);
             has_all && round.replicate == replicate && round.runs.len() == n && round.changes.len() == n * (n - 1) / 2
         };
         let subject = Subject { file: CHECKPOINT, noun: "comparison", head: comparison_identity(self) };

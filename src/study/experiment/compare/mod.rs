@@ -17,13 +17,15 @@ pub use changed_outcomes::{Change, Changes, Example};
 pub use contrasts::{contrasts, differences};
 pub use proposal_history::{Fate, Fates, Passage};
 
+use super::power_balance::balance_of;
 use crate::error::Error;
 use crate::runs::variants::{Halt, Sample, holm_adjusted, unless_interrupted};
 use crate::runs::{Pool, Run, Status, Worker, in_order};
-use folkmoot_base::stats::{self, Paired};
-use folkmoot_model::metrics::{Column, Columns};
+use folkmoot_base::stats::{self, Paired, Summary};
+use folkmoot_model::metrics::{Column, Columns, PowerBalance, is_formal_power};
 use folkmoot_model::scenario::Scenario;
 use serde::{Deserialize, Serialize};
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::AtomicBool;
 
 /// Level of every interval.
@@ -39,6 +41,19 @@ pub struct Contest<'a> {
     pub replicates: u64,
     /// Number of threads; it does not affect the results.
     pub threads: usize,
+}
+
+impl Contest<'_> {
+    /// Returns the ids of the values in a [`Heat`]: the metrics, and those of each balance of power if formal power is compared.
+    pub(super) fn kept_metrics(&self) -> Vec<String> {
+        let balances = self.scenarios.iter().filter(|_| self.compares_power()).flat_map(PowerBalance::ids);
+        let further: BTreeSet<String> = balances.filter(|id| !self.metrics.contains(id)).collect();
+        self.metrics.iter().cloned().chain(further).collect()
+    }
+
+    fn compares_power(&self) -> bool {
+        self.metrics.iter().any(|id| is_formal_power(id))
+    }
 }
 
 /// A metric under every rule set, over the runs in which all of them have a value.
@@ -79,6 +94,10 @@ pub struct Comparison {
     pub pairs: Vec<Pair>,
     /// Runs that failed, by rule set; their replicates are left out of pairs.
     pub failed: Vec<u64>,
+    /// The balance of power under each rule set; empty unless a metric of formal power is compared.
+    pub balances: Vec<PowerBalance>,
+    /// For each rule set, the metrics that have a value, by id.
+    pub summaries: Vec<BTreeMap<String, Summary>>,
 }
 
 /// One replicate of every rule set.
@@ -106,10 +125,10 @@ pub fn compare(
     stop: &AtomicBool,
     keep: &mut dyn FnMut(&Heat) -> Result<(), Error>,
 ) -> Result<Option<Comparison>, Error> {
-    let scenarios = contest.scenarios;
+    let (scenarios, kept) = (contest.scenarios, contest.kept_metrics());
     let worker = || {
         let mut workers: Vec<Worker> =
-            scenarios.iter().map(|scenario| Worker::new(scenario, stop).with_metrics(contest.metrics)).collect();
+            scenarios.iter().map(|scenario| Worker::new(scenario, stop).without_series().with_metrics(&kept)).collect();
         move |replicate| run_paired_replicate(scenarios, &mut workers, replicate)
     };
     let bytes = scenarios.iter().map(|scenario| scenario.demand.bytes()).sum();
@@ -126,7 +145,7 @@ pub(super) fn run_and_compare<W: FnMut(u64) -> Option<Heat>>(
     keep: &mut dyn FnMut(&Heat) -> Result<(), Error>,
 ) -> Result<Comparison, Halt> {
     let (n, from) = (contest.scenarios.len(), before.len() as u64);
-    let mut samples = vec![Sample { metrics: contest.metrics.to_vec(), runs: Vec::new() }; n];
+    let mut samples = vec![Sample { metrics: contest.kept_metrics(), runs: Vec::new() }; n];
     let pair = |of: [usize; 2]| Pair { of, contrasts: Vec::new(), changes: Changes::default() };
     let mut pairs: Vec<Pair> = all_pairs(n).map(pair).collect();
     let mut take_in = |round: Heat| {
@@ -154,7 +173,15 @@ pub(super) fn run_and_compare<W: FnMut(u64) -> Option<Heat>>(
     let contrasts = pairs.iter_mut().flat_map(|pair| &mut pair.contrasts);
     contrasts.zip(holm_adjusted(&family)).for_each(|(contrast, p_holm)| contrast.p_holm = p_holm);
     let standings = metrics.into_iter().map(|metric| score_rule_sets(metric, &samples)).collect();
-    Ok(Comparison { standings, pairs, failed: samples.iter().map(Sample::n_failed).collect() })
+    let measured = contest.scenarios.iter().zip(&samples).filter(|_| contest.compares_power());
+    let balances = measured.map(|(scenario, sample)| balance_of(scenario, sample)).collect();
+    let summaries = contest.scenarios.iter().zip(&samples).map(|(scenario, sample)| summarise(scenario, sample)).collect();
+    Ok(Comparison { standings, pairs, failed: samples.iter().map(Sample::n_failed).collect(), balances, summaries })
+}
+
+fn summarise(scenario: &Scenario, sample: &Sample) -> BTreeMap<String, Summary> {
+    let summary = |column: &Column| Some((column.id.clone(), Summary::of(&sample.values(&column.id), column.unit.kind(), LEVEL)?));
+    Columns::of(scenario).all().filter(|column| sample.metrics.contains(&column.id)).filter_map(summary).collect()
 }
 
 /// Runs a replicate of every rule set; `None` if one was given up.

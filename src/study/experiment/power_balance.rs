@@ -1,0 +1,24 @@
+//! Measures the balance of power of a scenario without a result folder.
+
+use crate::error::Error;
+use crate::runs::variants::{Evaluator, Sample, unless_interrupted};
+use folkmoot_model::metrics::PowerBalance;
+use folkmoot_model::scenario::Scenario;
+use std::sync::atomic::AtomicBool;
+
+/// Simulates the first `replicates` runs and returns their balance of power, as `folkmoot run` reports it; `None` if `stop` was set.
+///
+/// # Errors
+/// When there is not enough memory, or no thread can be started.
+pub fn measure_power(scenario: &Scenario, replicates: u64, threads: usize, stop: &AtomicBool) -> Result<Option<PowerBalance>, Error> {
+    let samples = Evaluator { metrics: &PowerBalance::ids(scenario), threads, stop }.run(vec![scenario], 0..replicates, || {});
+    Ok(unless_interrupted(samples)?.map(|samples| balance_of(scenario, &samples[0])))
+}
+
+/// Returns the balance of a sample that has the metrics of [`PowerBalance::ids`].
+pub(super) fn balance_of(scenario: &Scenario, sample: &Sample) -> PowerBalance {
+    PowerBalance::new(scenario, |id| {
+        let values = sample.values(id);
+        folkmoot_base::units::share_of(values.iter().sum(), values.len() as f64)
+    })
+}
