@@ -6,7 +6,7 @@ use crate::agents;
 use crate::event::Event;
 use crate::scenario::Scenario;
 use crate::world::{Idea, Intent, View, World};
-use folkmoot_base::units::{Money, SourceId};
+use folkmoot_base::units::{BodyId, Money, PartyId, SourceId};
 
 /// One replicate of a scenario. The caller owns the loop.
 ///
@@ -24,15 +24,22 @@ use folkmoot_base::units::{Money, SourceId};
 pub struct Simulation<'s> {
     world: World<'s>,
     intents: Vec<Intent>,
-    election_votes: Vec<u64>,
+    election: agents::ElectionCount,
     preference_buffer: Vec<(f64, usize)>,
+    canvassed: Vec<PartyId>,
 }
 
 impl<'s> Simulation<'s> {
     /// Replicate `replicate` of a scenario, before its first tick.
     pub fn new(scenario: &'s Scenario, replicate: u64) -> Simulation<'s> {
         let world = World::empty(scenario, replicate);
-        let mut sim = Simulation { world, intents: Vec::new(), election_votes: Vec::new(), preference_buffer: Vec::new() };
+        let mut sim = Simulation {
+            world,
+            intents: Vec::new(),
+            election: agents::ElectionCount::default(),
+            preference_buffer: Vec::new(),
+            canvassed: Vec::new(),
+        };
         sim.reset(replicate);
         sim
     }
@@ -75,6 +82,7 @@ impl<'s> Simulation<'s> {
         self.world.execute_accepted();
         self.world.advance_cell_work();
         self.run_exit_phase();
+        self.world.review_activity();
         self.world.update_deadlocks();
         self.world.review_day();
         self.world.detect_capture();
@@ -95,6 +103,7 @@ impl<'s> Simulation<'s> {
 
     fn run_arrival_phase(&mut self) {
         self.world.evolve();
+        self.world.vacate_absentees_seats();
         self.hold_recall_votes();
         self.hold_elections();
         self.world.pay_in_due_tranches();
@@ -131,8 +140,8 @@ impl<'s> Simulation<'s> {
     /// Elections whose day it is, one body after the other.
     fn hold_elections(&mut self) {
         while let Some(body) = self.world.begin_due_election() {
-            agents::elect(View::new(&self.world), body, &mut self.election_votes);
-            self.world.seat_winners(body, &self.election_votes);
+            let votes = self.election.hold(View::new(&self.world), body);
+            self.world.seat_winners(body, votes);
         }
     }
 
@@ -142,6 +151,16 @@ impl<'s> Simulation<'s> {
             if let Some((body, elected)) = self.world.due_recall_vote(place) {
                 let unhappy = agents::want_recall(View::new(&self.world), elected.by);
                 self.world.resolve_recall_vote(body, elected, unhappy);
+            }
+        }
+    }
+
+    /// Members who can call a special meeting are asked about the proposals that wait for one.
+    fn call_special_meetings(&mut self) {
+        for body in (0..self.world.scenario().bodies.len()).map(BodyId::at) {
+            while let Some(slot) = self.world.begin_canvass(body, &mut self.canvassed) {
+                agents::keep_supporters(View::new(&self.world), slot, &mut self.canvassed);
+                self.world.end_canvass(body, slot, &self.canvassed);
             }
         }
     }
@@ -161,6 +180,7 @@ impl<'s> Simulation<'s> {
     fn run_decision_phase(&mut self) {
         self.world.process_daily_reading();
         self.world.prompt_ballot_review();
+        self.call_special_meetings();
         self.world.hold_meetings();
         self.world.start_due_hearings();
         let view = View::new(&self.world);

@@ -250,4 +250,27 @@ pub enum Event {
     CellClosed(CellId),
     /// A shock destroyed this much money.
     MoneyLost(Money),
+    /// A special meeting of a body was called for it: by members of which body, by how many (0 if nobody had to ask), and for
+    /// which tick.
+    MeetingCalled(BodyId, ProposalId, BodyId, u32, u32),
+    /// All members of a body waived the notice that it needs.
+    NoticeWaived(BodyId, ProposalId),
+    /// A meeting of a body that missed its quorum was adjourned to this tick.
+    Adjourned(BodyId, u32),
+    /// It waits for the submission window that opens on this tick.
+    AwaitsWindow(ProposalId, u32),
+    /// A party lost its seat in a body by missing too many meetings.
+    SeatForfeited(PartyId, BodyId),
+    /// It skipped an optional stage, or one that emergencies skip.
+    Bypassed(ProposalId, StageId),
+    /// It is an emergency.
+    Urgent(ProposalId),
+    /// A member of a body became inactive: at its own request, or else by staying away.
+    BecameInactive(PartyId, BodyId, bool),
+    /// An inactive member of a body became active again.
+    BecameActive(PartyId, BodyId),
+    /// A party lost its seat in a body, because it no longer holds the seat that this requires.
+    Disqualified(PartyId, BodyId),
+    /// A deputy began to act in a body.
+    StoodIn(PartyId, BodyId),
 }

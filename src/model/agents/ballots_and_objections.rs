@@ -2,7 +2,7 @@
 
 use super::Opinion;
 use crate::event::Ballot;
-use crate::world::{Crowd, Intent, Matter, View};
+use crate::world::{Crowd, Intent, Matter, Slot, View};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::units::PartyId;
 
@@ -38,6 +38,16 @@ pub fn act(view: View, party: PartyId, matter: &Matter, crowd: &Crowd) -> Option
         Asks::Nothing if opinion.total() < 0.0 => Some(Intent::Dread(party, matter.slot, -opinion.total())),
         Asks::Objection | Asks::Choice(_) | Asks::Nothing => None,
     }
+}
+
+/// Keeps those readers of a proposal who would vote for it, and therefore ask for a special meeting.
+pub fn keep_supporters(view: View, slot: Slot, readers: &mut Vec<PartyId>) {
+    let matter = view.matter(slot);
+    readers.retain(|party| {
+        let crowd = view.crowd(view.group(*party), matter.source);
+        let ballot = || ballot_for_opinion(Opinion::of(&crowd, &view.sight(*party, &matter, &crowd)).total(), crowd.tolerance);
+        view.is_behind(*party, &matter) || !view.is_against(*party, &matter) && ballot() == Ballot::Yes
+    });
 }
 
 /// Yes above the tolerance, no below its negative, else an abstention.

@@ -14,6 +14,8 @@ mod proposer;
 mod protesting;
 mod whistleblowing;
 
+pub(crate) use ballots_and_objections::keep_supporters;
+pub(crate) use electing::ElectionCount;
 pub use electing::{elect, want_recall};
 pub use joint_ballot::choose;
 pub use leaving::decide as decide_to_leave;

@@ -141,7 +141,12 @@ fn blind_vote(scenario: &Scenario, id: ChangeId) -> Option<Defect> {
             asked.filter(|(_, body)| source.cell().is_none() || *body != Some(source.own_body)).map(move |(stage, body)| {
                 let body = body.map(|body| &rules[at].bodies[body.idx()]);
                 let meets = body.and_then(|body| body.meets.as_ref()).filter(|_| stage.at_meeting);
-                (&stage.mechanism, stage.lapses_after, body.map(|body| &body.groups), meets.map(|it| (it.every, it.attendance)))
+                (
+                    &stage.mechanism,
+                    stage.lapses_after,
+                    body.map(|body| &body.groups),
+                    meets.map(|it| (it.every, it.attendance, &it.convening)),
+                )
             })
         };
         routes.into_iter().flat_map(bands).any(|band| !way(0, band.cost()).eq(way(1, band.cost())))

@@ -33,7 +33,11 @@ pub fn cells(scenario: &Scenario) -> Vec<Finding> {
 
 fn full_agenda_warning(scenario: &Scenario, id: BodyId, trial: &Observations) -> Option<Finding> {
     let body = &scenario.bodies[id.idx()];
-    let (slots, every) = body.meets.as_ref().and_then(|meets| Some((meets.slots?, meets.every)))?;
+    let (slots, every) = {
+        // Special meetings take what the regular ones leave.
+        let meets = body.meets.as_ref().filter(|meets| meets.convening.special.is_none())?;
+        (meets.slots?, meets.every)
+    };
     let of_body = trial.stages.iter().filter(|((.., body), _)| *body == Some(id));
     let tabled = of_body.filter(|((kind, stage, _), _)| scenario.kinds[kind.idx()].route[stage.idx()].at_meeting);
     let n_items: f64 = tabled.map(|(_, sample)| f64::from(sample.n_opened)).sum();

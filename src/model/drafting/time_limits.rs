@@ -2,13 +2,13 @@
 
 use super::stage_context::StageContext;
 use super::{RARE_EVENT_SHARE, meeting_path};
-use crate::scenario::{Body, Meetings};
+use crate::scenario::{Body, Meetings, Schedule};
 use crate::world::World;
 use folkmoot_base::format::percent;
 use folkmoot_base::rules::route::Judge;
 use folkmoot_base::rules::{Asks, Count, Defect, Facts, Flaw, Next, Side, Verdict, share_below};
 use folkmoot_base::theory::binomial;
-use folkmoot_base::units::{BodyId, Ratio, Ticks, Weight};
+use folkmoot_base::units::{BodyId, Ratio, Tick, Ticks, Weight};
 
 /// Probabilities below this are left out of sums.
 const MIN_PROBABILITY: f64 = 1e-15;
@@ -28,10 +28,28 @@ pub fn cut_short(venue: &StageContext) -> Option<Defect> {
         return Some(Defect::new(Flaw::ShortWindow, venue.path("lapses_after"), message, "remove the key, or shorten `judging`"));
     }
     let body = venue.body().filter(|_| stage.at_meeting)?;
-    let every = venue.length(body.meets.as_ref().filter(|meets| meets.every > limit)?.every);
-    let message =
-        format!("`{}` meets every {every}: a proposal that arrives more than {has} before a meeting is never heard", body.name);
-    Some(Defect::new(Flaw::ShortWindow, path, message, format!("write `{key} = \"{every}\"`, or meet more often")))
+    let meets = body.meets.as_ref()?;
+    let (notice, wait) = (meets.shortest_notice(), venue.length(meets.longest_wait()));
+    if notice >= limit && notice > Ticks(0) && !meets.convening.is_notice_waivable {
+        let message =
+            format!("`{name}` ends after {has}, before the notice of {} that `{}` needs", venue.length(notice), body.name);
+        return Some(Defect::new(Flaw::ShortWindow, path, message, format!("write `{key} = \"{wait}\"`, or shorten the notice")));
+    }
+    let every = venue.length(meets.every);
+    let message = match meets.convening.special {
+        Some(_) => return None,
+        None if meets.longest_wait() <= limit => return None,
+        None if meets.longest_wait() == meets.every => {
+            format!(
+                "`{}` meets every {every}: a proposal that arrives more than {has} before a meeting is never heard",
+                body.name
+            )
+        }
+        None => {
+            format!("a proposal can wait {wait} for a meeting of `{}`, and is never heard if it waits more than {has}", body.name)
+        }
+    };
+    Some(Defect::new(Flaw::ShortWindow, path, message, format!("write `{key} = \"{wait}\"`, or meet more often")))
 }
 
 /// A stage that waits for a meeting, or for the end of a pause, which no run lives to see.
@@ -39,7 +57,13 @@ pub fn outlasting(venue: &StageContext) -> Option<Defect> {
     let (stage, horizon) = (venue.stage(), venue.scenario.horizon);
     let (wait, path) = match venue.body() {
         Some(body) => {
-            (body.meets.as_ref().filter(|_| stage.at_meeting && venue.deadline().is_none())?.every, meeting_path(body, "every"))
+            let meets = body.meets.as_ref().filter(|_| stage.at_meeting && venue.deadline().is_none())?;
+            let notice = if meets.convening.is_notice_waivable { Ticks(0) } else { meets.convening.notice };
+            let regular = meets.next_regular(Tick(0) + notice).since(Tick(0)) + Ticks(1);
+            let special = meets.convening.special.as_ref().map(|special| (special.notice + Ticks(1), "special"));
+            let key = if meets.convening.schedule == Schedule::Periodic { "every" } else { "months" };
+            let (wait, key) = special.into_iter().fold((regular, key), Ord::min);
+            (wait, meeting_path(body, key))
         }
         None => venue.deadline().filter(|_| stage.on_pass != Next::Reject).map(|(wait, _, path)| (wait, path))?,
     };
@@ -52,7 +76,8 @@ pub fn outlasting(venue: &StageContext) -> Option<Defect> {
 pub fn office(venue: &StageContext) -> Option<Defect> {
     let (scenario, stage, body) = (venue.scenario, venue.stage(), venue.body()?);
     let waits = |body: &Body, does: &str, key: &str, hint: &str| {
-        let every = venue.length(body.meets.as_ref().filter(|meets| meets.every > Ticks(1))?.every);
+        let every =
+            venue.length(body.meets.as_ref().filter(|meets| meets.every > Ticks(1) && meets.convening.special.is_none())?.every);
         let message = format!("one person {does} in `{}`, but only when `{}` meets, every {every}", stage.name, body.name);
         (every.in_days() > 1.0).then(|| Defect::new(Flaw::OfficeAtMeeting, venue.path(key), message, hint))
     };
@@ -92,11 +117,12 @@ pub fn void_meetings(world: &World) -> Vec<Defect> {
     let scenario = world.scenario();
     let void = |(idx, body): (usize, &Body)| {
         let meets = body.meets.as_ref()?;
-        let quorum = meets.quorum?;
+        let quorum = meets.lowest_quorum()?;
+        let key = if meets.quorum == Some(quorum) { "quorum" } else { "reconvene.quorum" };
         let present = attendance_pmf(world, BodyId::at(idx), meets);
         let seats = present.len() as u64 - 1;
         let needed = quorum.ceil_of(seats);
-        let (name, path, chance) = (&body.name, meeting_path(body, "quorum"), present[needed as usize..].iter().sum::<f64>());
+        let (name, path, chance) = (&body.name, meeting_path(body, key), present[needed as usize..].iter().sum::<f64>());
         if chance >= RARE_EVENT_SHARE {
             return (needed == seats && seats > 2 && quorum.num < quorum.den).then(|| {
                 let message = format!("`{quorum}` requires all {seats} members of `{name}`: a single absence prevents a meeting");

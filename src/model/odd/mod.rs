@@ -9,7 +9,7 @@ mod tables;
 
 use crate::markdown::{code_span, literal};
 use crate::metrics;
-use crate::scenario::{BodyKind, Scenario, Stipulation};
+use crate::scenario::{Body, BodyKind, Convening, Scenario, Stipulation};
 use crate::story::words::{length, list};
 use crate::story::{describe_insiders, plan_in_words};
 use folkmoot_base::rules::Asks;
@@ -98,11 +98,14 @@ fn submodels_section(scenario: &Scenario, rules: &str) -> String {
         ("Vigilance", include_str!("vigilance.md"), true),
         ("Attention", include_str!("attention.md"), true),
         ("Meetings", include_str!("meetings.md"), versions().flat_map(|rules| &rules.bodies).any(|body| body.meets.is_some())),
+        ("Convening meetings", include_str!("convening.md"), versions().flat_map(|rules| &rules.bodies).any(has_convening_rules)),
+        ("Submission windows", include_str!("windows.md"), kinds().any(|kind| kind.windows.is_some())),
         ("Judgement and voice", include_str!("judgement.md"), true),
         ("Hearings", include_str!("hearings.md"), stages().any(|stage| stage.judge != Judge::Nobody)),
         ("Choices", include_str!("choices.md"), stages().any(|stage| matches!(stage.mechanism.asks(), Asks::Choice(_)))),
         ("Elections", include_str!("elections.md"), bodies.iter().any(|body| body.elected.is_some())),
         ("Rules of decision", &routes, true),
+        ("Inactive members", include_str!("inactivity.md"), bodies.iter().any(|body| body.eligibility.inactive.is_some())),
         ("Money", include_str!("money.md"), true),
         ("Work", include_str!("work.md"), !scenario.cells.is_empty()),
         ("Drift", include_str!("drift.md"), true),
@@ -146,4 +149,8 @@ fn numbered_submodels(scenario: &Scenario, all: &[(&str, &str, bool)]) -> String
     let used = all.iter().filter(|(.., is_used)| *is_used);
     text.extend((1..).zip(used).map(|(n, (name, body, _))| format!("\n### 7.{n} {name}\n\n{body}")));
     text
+}
+
+fn has_convening_rules(body: &Body) -> bool {
+    body.meets.as_ref().is_some_and(|meets| meets.convening != Convening::default())
 }

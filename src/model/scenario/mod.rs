@@ -6,12 +6,15 @@
 mod accountability;
 mod archetype;
 mod archetype_traits;
+mod calendar;
 mod changes;
 mod declared;
 mod diagnostics;
+mod eligibility;
 mod estimates;
 mod file;
 pub(crate) mod load;
+mod meetings;
 mod member_table;
 mod membership;
 mod optional_keys;
@@ -34,13 +37,17 @@ mod organisation;
 
 pub use crate::edits::{ChangeSet, Edits};
 pub use accountability::{Audit, Dismissal, Instalments, ProposedFile, Recovery, Sanctions, Trigger};
+pub use calendar::Dates;
 pub use catalogue::{CATALOGUE, PLACEHOLDERS, Term, inline};
 pub use changes::{Among, Bounds, Change, Conditions, Effect, Headcount, Movement, Pending, Recent, Survey};
 use diagnostics::{ambiguous_numbers, error_messages, key_examples, problem, syntax_hints};
+pub use eligibility::{Eligibility, Inactivity, Incompatibility};
 pub(crate) use estimates::{expected_merit, outlook};
 use estimates::{resource_demand, timing};
 pub use file::adversary::{AdversaryFile, InsidersFile};
 pub use folkmoot_base::dice::Distribution;
+pub use meetings::{Convening, Meetings};
+pub(crate) use meetings::{Reconvening, Schedule, SpecialMeetings};
 pub use membership::{Lending, Membership};
 pub use organisation::{
     Adversary, Budget, CaptureConditions, Feelings, Leverage, Organisation, Pays, Protest, Tranches, Vigilance,
@@ -72,7 +79,7 @@ pub use document::{Document, Node, entries};
 pub use error_messages::nearest_or_all;
 pub use file::people::{BenefitsFrom, Group, Trust};
 pub use file::token_amount::TokenAmount;
-pub use file::work::{Meetings, Motivation};
+pub use file::work::Motivation;
 pub use file::{Hours, Law, Length, Number, Positive, Seed, Space, Value};
 pub use file::{MECHANISMS, ratio_of};
 #[doc(hidden)]
@@ -263,9 +270,16 @@ pub struct Body {
     pub groups_in_any_version: Vec<GroupId>,
     /// How long a newcomer waits for its seat.
     pub votes_after: Ticks,
+    /// Further conditions on its seats.
+    pub eligibility: Eligibility,
 }
 
 impl Body {
+    /// Returns whether it has meetings that nobody needs to call. Objections wait for a meeting only then.
+    pub(crate) fn meets_regularly(&self) -> bool {
+        self.meets.as_ref().is_some_and(Meetings::are_regular)
+    }
+
     /// Members: those who may be drawn or elected, where it has fewer seats.
     pub fn members(&self, groups: &[Group]) -> u32 {
         self.groups.iter().filter_map(|id| groups.get(id.idx())).map(|group| group.count).fold(0, u32::saturating_add)
@@ -277,7 +291,7 @@ impl Body {
         let most = self
             .drawn
             .or(self.elected.map(|elected| ex_officio.fold(elected.seats, |seats, group| seats.saturating_add(group.count))));
-        self.members(groups).min(most.unwrap_or(u32::MAX))
+        self.members(groups).min(most.unwrap_or(u32::MAX)).min(self.eligibility.max_seats.unwrap_or(u32::MAX))
     }
 }
 
@@ -370,6 +384,10 @@ pub struct Kind {
     pub uses_reserve: bool,
     /// How its payments are split; `None` if they are made at once.
     pub instalments: Option<Instalments>,
+    /// Share of its honest proposals that are emergencies; `None` if none is.
+    pub urgent_share: Option<Ratio>,
+    /// When proposals can enter its route; `None` for any time.
+    pub windows: Option<Dates>,
 }
 
 impl Kind {

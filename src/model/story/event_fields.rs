@@ -55,6 +55,18 @@ fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static st
         Event::Met(body, present, quorate) => {
             vec![("body", json!(names.body(body))), ("present", json!(present)), ("quorate", json!(quorate))]
         }
+        Event::MeetingCalled(body, _, by, n, on) => {
+            let called_by = (n > 0).then(|| names.body(by));
+            vec![
+                ("body", json!(names.body(body))),
+                ("called_by", json!(called_by)),
+                ("callers", json!(n)),
+                ("for_tick", json!(on)),
+            ]
+        }
+        Event::Adjourned(body, on) => vec![("body", json!(names.body(body))), ("for_tick", json!(on))],
+        Event::NoticeWaived(body, _) | Event::SeatForfeited(_, body) => vec![("body", json!(names.body(body)))],
+        Event::AwaitsWindow(_, on) => vec![("for_tick", json!(on))],
         Event::Tabled(body, _, n) => vec![("body", json!(names.body(body))), ("with_a_say", json!(n))],
         Event::Voted(_, _, choice) => vec![("choice", json!(choice))],
         Event::Marked(_, _, mark) => vec![ballot_mark_field(mark)],
@@ -66,7 +78,7 @@ fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static st
             let per_vote = scenario.per_vote(names.stage(world, p, stage));
             told.into_iter().chain(closing.into_iter().flat_map(|closing| tally_fields(closing, per_vote))).collect()
         }
-        Event::Escalated(p, stage) => vec![("stage", json!(names.stage(world, p, stage).name))],
+        Event::Escalated(p, stage) | Event::Bypassed(p, stage) => vec![("stage", json!(names.stage(world, p, stage).name))],
         Event::Decided(_, outcome) => vec![("outcome", json!(outcome_word(outcome)))],
         Event::Completed(_, cell) | Event::CellOpened(cell) | Event::CellClosed(cell) => {
             vec![("cell", json!(scenario.cells[cell.idx()].name))]
@@ -98,6 +110,10 @@ fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static st
         }
         Event::Joined(party) => vec![("group", json!(names.group(world.parties().group()[party.idx()])))],
         Event::Transferred(_, to) => vec![("becomes", json!(names.party(to)))],
+        Event::BecameInactive(_, body, asked) => vec![("body", json!(names.body(body))), ("asked", json!(asked))],
+        Event::BecameActive(_, body) | Event::Disqualified(_, body) | Event::StoodIn(_, body) => {
+            vec![("body", json!(names.body(body)))]
+        }
         Event::Protest(state) => vec![("state", json!(words::protest(state)))],
         _ => Vec::from_iter(only_amount(event).map(|amount| ("money", money(amount)))),
     }

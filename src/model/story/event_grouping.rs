@@ -87,6 +87,8 @@ fn differ_only_in_member(a: &Event, b: &Event) -> bool {
         (Event::CouldTurn(_, a), Event::CouldTurn(_, b)) | (Event::Drawn(_, a), Event::Drawn(_, b)) => a == b,
         (Event::Cancelled(a, _), Event::Cancelled(b, _)) => a == b,
         (Event::Elected(_, a), Event::Elected(_, b)) => a == b,
+        (Event::BecameInactive(_, a, one), Event::BecameInactive(_, b, other)) => (a, one) == (b, other),
+        (Event::BecameActive(_, a), Event::BecameActive(_, b)) => a == b,
         (Event::Warned(_, a), Event::Warned(_, b)) => a == b,
         (Event::Voted(_, a, one), Event::Voted(_, b, other)) => (a, one) == (b, other),
         (Event::Marked(_, a, one), Event::Marked(_, b, other)) => (a, one) == (b, other),
@@ -139,13 +141,23 @@ fn member_and_proposal(event: &Event) -> (Option<PartyId>, Option<ProposalId>) {
         | Event::Reinstated(party)
         | Event::Cleared(party)
         | Event::Removed(party, _)
+        | Event::BecameInactive(party, ..)
+        | Event::BecameActive(party, _)
+        | Event::Disqualified(party, _)
+        | Event::StoodIn(party, _)
+        | Event::SeatForfeited(party, _)
         | Event::Elected(party, _) => (Some(party), None),
         Event::Submitted(p)
         | Event::StageOpened(p, _)
         | Event::Tabled(_, p, _)
+        | Event::MeetingCalled(_, p, ..)
+        | Event::NoticeWaived(_, p)
+        | Event::AwaitsWindow(p, _)
         | Event::StageEnded(p, _, _)
         | Event::Escalated(p, _)
         | Event::Revised(p)
+        | Event::Bypassed(p, _)
+        | Event::Urgent(p)
         | Event::Voided(p)
         | Event::Restarted(p)
         | Event::Recovered(p, _)
@@ -162,6 +174,7 @@ fn member_and_proposal(event: &Event) -> (Option<PartyId>, Option<ProposalId>) {
         | Event::TookPart(p, _, _) => (None, Some(p)),
         Event::KeptBack(_)
         | Event::Met(..)
+        | Event::Adjourned(..)
         | Event::Bought(_)
         | Event::Borrowed(_)
         | Event::Sold(_)

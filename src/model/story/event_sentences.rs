@@ -37,12 +37,21 @@ impl Scene<'_> {
         // A verb in the present tense has an `s` for one and none for many.
         let (s, are) = if moment.parties.len() == 1 { ("s", "is") } else { ("", "are") };
         let money = |amount| self.names.fmt_money(amount);
+        let day = |tick| format!("day {}", words::day(self.names.scenario.clock, Tick(tick)));
         match moment.event {
             Event::KeptBack(source) => self.describe_unsubmitted(source, moment.times),
             Event::Submitted(p) => self.describe_submission(p),
             Event::StageOpened(p, stage) => self.describe_opening(p, stage),
             Event::Read(..) => format!("{who} read{s} it"),
             Event::Met(body, present, quorate) => describe_meeting(self.names.body(body), present, quorate),
+            Event::MeetingCalled(body, _, by, n, on) => {
+                let by = if n > 0 { format!(" by {} of {}", counted(n, "member"), self.names.body(by)) } else { String::new() };
+                format!("a special meeting of {} is called{by}, to take it up on {}", self.names.body(body), day(on))
+            }
+            Event::NoticeWaived(body, _) => format!("all members of {} waive the notice", self.names.body(body)),
+            Event::Adjourned(body, on) => format!("the meeting of {} is adjourned to {}", self.names.body(body), day(on)),
+            Event::AwaitsWindow(_, on) => format!("it waits for the window that opens on {}", day(on)),
+            Event::SeatForfeited(_, body) => format!("{who} lose{s} the seat in {} for missing meetings", self.names.body(body)),
             Event::Tabled(body, _, n) => describe_agenda_item(self.names.body(body), n),
             Event::Voted(_, p, choice) => format!("{who} {}", self.describe_ballot(p, moment.tally.stage, choice, s)),
             Event::Marked(_, _, mark) => format!("{who} {}", words::mark(mark, s)),
@@ -89,6 +98,17 @@ impl Scene<'_> {
             Event::Reinstated(_) => format!("{who} {are} reinstated"),
             Event::Cleared(_) => format!("{who} {are} cleared"),
             Event::Removed(_, body) => format!("{who} {are} removed from {}", self.names.body(body)),
+            Event::Bypassed(p, stage) => format!("it skips {}", self.names.stage(self.world, p, stage).name),
+            Event::Urgent(_) => "it is an emergency".to_owned(),
+            Event::BecameInactive(_, body, true) => format!("{who} ask{s} to be inactive in {}", self.names.body(body)),
+            Event::BecameInactive(_, body, false) => {
+                format!("{who} {are} now inactive in {}, for absence", self.names.body(body))
+            }
+            Event::BecameActive(_, body) => format!("{who} {are} active again in {}", self.names.body(body)),
+            Event::Disqualified(_, body) => {
+                format!("{who} {are} no longer eligible for {}, and leave{s} it", self.names.body(body))
+            }
+            Event::StoodIn(_, body) => format!("{who} stand{s} in as {}", self.names.body(body)),
             Event::Recovered(_, amount) => format!("{} of the stolen money is recovered", money(amount)),
             Event::Audited(Money(0)) => "the accounts are audited".to_owned(),
             Event::Audited(fee) => format!("the accounts are audited for {}", money(fee)),

@@ -24,7 +24,7 @@ pub fn rules(scenario: &Scenario) -> Vec<String> {
     let told = |(at, stage): (usize, &&Stage)| {
         // Whatever costs so much has been through another stage before.
         let costs = Money(stage.guard.cost_above.map_or(0, |above| above.0 + 1));
-        let comes_after = in_order[..at].iter().any(|before| before.guard.holds(costs));
+        let comes_after = in_order[..at].iter().any(|before| before.guard.holds(costs) && before.on_pass != Next::Accept);
         stage_sentence(scenario, route, stage, &who(stage), comes_after)
     };
     in_order.iter().enumerate().map(told).chain(super::control_summary::controls(scenario, source)).collect()
@@ -54,7 +54,7 @@ pub fn members(scenario: &Scenario, body: BodyId) -> String {
         (Some(drawn), _) => format!("{} drawn from {all}", count(drawn.min(n))),
         (None, Some(_)) if !body.ex_officio.is_empty() => sized_body(&name, body.seats(&scenario.groups)),
         (None, Some(elected)) => sized_body(&format!("elected {name}"), elected.seats.min(n)),
-        (None, None) => all,
+        (None, None) => sized_body(&name, body.seats(&scenario.groups)),
     }
 }
 
@@ -86,7 +86,8 @@ fn stage_sentence(scenario: &Scenario, route: &[Stage], stage: &Stage, who: &str
         (true, "") => "then ".to_owned(),
         (true, from) => format!("then, {from}, "),
     };
-    capital(&format!("{from}{}.", describe_rule(scenario, route, stage, who)))
+    let choice = if stage.optional.is_some() { "if whoever asks so chooses, " } else { "" };
+    capital(&format!("{from}{choice}{}.", describe_rule(scenario, route, stage, who)))
 }
 
 /// What the stage asks of whom, and what follows if it is blocked.
@@ -94,7 +95,7 @@ fn describe_rule(scenario: &Scenario, route: &[Stage], stage: &Stage, who: &str)
     let has_no_limits = |stage: &Stage| stage.guard.cost_above.or(stage.guard.cost_at_most).is_none();
     let asks_them = |other: &Stage| other.decider == stage.decider && has_no_limits(other) && !other.guard.only_escalated;
     let everything = scenario.sources.iter().all(|source| scenario.kinds[source.kind.idx()].route.iter().any(asks_them));
-    let on = match (has_no_limits(stage), everything) {
+    let on = match (has_no_limits(stage) && route.iter().all(|other| other.on_pass != Next::Accept), everything) {
         (false, _) => "",
         (true, true) => " on everything",
         (true, false) => " on what costs most",
@@ -111,7 +112,8 @@ fn describe_restrictions(scenario: &Scenario, stage: &Stage) -> String {
     let recusal = stage.recuses_proposer.then(|| format!("; whoever asks{or_benefits} has no say"));
     let capacity = stage.at_a_time.map(|n| format!("; {} at a time", counted(n, "request")));
     let rate = stage.one_per.map(|every| format!("; one request every {}", length(scenario.clock, every)));
-    [recusal, capacity, rate].into_iter().flatten().collect()
+    let urgency = stage.is_skipped_if_urgent.then(|| "; an emergency skips this".to_owned());
+    [recusal, capacity, rate, urgency].into_iter().flatten().collect()
 }
 
 /// What follows where nothing comes of it, and after it has passed, where that is not what everybody expects.
@@ -173,6 +175,7 @@ pub(super) fn unequal_weight_note(scenario: &Scenario, stage: &Stage) -> String 
 fn describe_meeting(scenario: &Scenario, meets: &Meetings, decider: Decider) -> String {
     let days = scenario.clock.days(meets.every);
     let rhythm = match days.round() as u32 {
+        _ if !meets.are_regular() => "a meeting called for the purpose".to_owned(),
         1 => "a daily meeting".to_owned(),
         7 => "a weekly meeting".to_owned(),
         28..=31 => "a monthly meeting".to_owned(),
@@ -180,6 +183,8 @@ fn describe_meeting(scenario: &Scenario, meets: &Meetings, decider: Decider) -> 
         360..=366 => "a yearly meeting".to_owned(),
         _ => format!("a meeting every {}", length(scenario.clock, meets.every)),
     };
+    let has_both = meets.are_regular() && meets.convening.special.is_some();
+    let rhythm = if has_both { format!("{rhythm} or a special one") } else { rhythm };
     let comes_here = |source: &&Source| scenario.kinds[source.kind.idx()].route.iter().any(|stage| stage.decider == decider);
     let expected = days * scenario.sources.iter().filter(comes_here).map(|source| source.per_day).sum::<f64>();
     let slots = meets.slots.filter(|slots| 2.0 * expected > f64::from(*slots));
@@ -196,6 +201,7 @@ fn next_step_text(scenario: &Scenario, route: &[Stage], (stage, next): (&Stage, 
         Next::Escalate(to) => format!("; {case}, {}", describe_escalation(scenario, route, stage, &route[to.idx()], route.len())),
         Next::Revise { .. } => format!("; {case}, it goes back to be changed"),
         Next::Reject => format!("; {case}, it is stopped"),
+        Next::Accept => format!("; {case}, it is accepted"),
         Next::Continue => format!("; {case}, it goes on"),
     }
 }

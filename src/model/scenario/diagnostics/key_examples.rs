@@ -4,7 +4,7 @@ use crate::scenario::schema::{SCHEMA, ways};
 use serde_json::Value;
 
 /// Paths, where `*` stands for any name, and what may stand there.
-const EXAMPLE_VALUES: [(&str, &str); 102] = [
+const EXAMPLE_VALUES: [(&str, &str); 113] = [
     ("question", "\"Does a longer window protect us?\""),
     ("without", "\"decisions.operational.route.vote\""),
     ("horizon", "\"2 years\""),
@@ -18,12 +18,21 @@ const EXAMPLE_VALUES: [(&str, &str); 102] = [
     ("bodies.*.kind", "\"council\""),
     ("bodies.*.meets", "{ every = \"30 days\" }"),
     ("bodies.*.meets.every", "\"30 days\""),
+    ("starts_on", "\"1 April\""),
+    ("bodies.*.meets.months", "[\"May\"]"),
+    ("bodies.*.meets.special", "{ share = \"20%\", notice = \"10 days\" }"),
+    ("bodies.*.meets.reconvene", "{ after = \"15 days\", quorum = \"0%\" }"),
+    ("bodies.*.meets.reconvene.after", "\"15 days\""),
+    ("decisions.*.windows", "{ months = [\"January\", \"July\"] }"),
+    ("decisions.*.windows.months", "[\"January\", \"July\"]"),
     ("bodies.*.limit", "{ request = 30_000 }"),
     ("bodies.*.wallet", "{ amount = 1_000, every = \"90 days\" }"),
     ("bodies.*.wallet.amount", "1_000"),
     ("bodies.*.removal", "{ body = \"board\", kind = \"operational\" }"),
     ("bodies.*.ex_officio", "[\"partners\"]"),
     ("bodies.*.elected.weight", "\"contribution\""),
+    ("bodies.*.elected.nomination", "2"),
+    ("bodies.*.elected.ballot", "\"ranked\""),
     ("bodies.*.elected.staggered", "2"),
     ("bodies.*.elected.by_election", "\"30 days\""),
     ("cells.*.members", "5"),
@@ -39,6 +48,8 @@ const EXAMPLE_VALUES: [(&str, &str); 102] = [
     ("proposals.*.size", "5_000"),
     ("proposals.*.refills", "\"makers\""),
     ("decisions.*.limit", "{ request = 30_000 }"),
+    ("decisions.*.urgent", "{ share = \"10%\" }"),
+    ("decisions.*.urgent.share", "\"10%\""),
     ("decisions.*.uses_reserve", "true"),
     ("decisions.*.instalments", "{ count = 3, every = \"30 days\" }"),
     ("decisions.*.instalments.count", "3"),

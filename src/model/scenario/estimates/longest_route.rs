@@ -1,19 +1,20 @@
 //! The duration of a route's longest path, so that metrics omit proposals that could not yet be decided.
 
-use crate::scenario::{Kind, Scenario};
+use crate::scenario::{Dates, Kind, Meetings, Scenario};
 use folkmoot_base::rules::route::{Decider, Judge, Next, Stage};
 use folkmoot_base::units::{BodyId, Ticks};
 
 impl Scenario {
-    /// Every stage of a kind's route, one after the other, revised as often as allowed, each waiting for one meeting where it
+    /// The wait for a window, then every stage of a kind's route, one after the other, revised as often as allowed, each waiting for one meeting where it
     /// needs one. Queues come on top, and a stage that waits for its members alone counts nothing.
     pub fn longest_route(&self, kind: &Kind) -> Ticks {
-        kind.route.iter().map(|stage| self.max_stage_duration(stage)).fold(Ticks(0), |total, stage| total + stage)
+        let window = kind.windows.as_ref().map_or(Ticks(0), Dates::longest_gap);
+        kind.route.iter().map(|stage| self.max_stage_duration(stage)).fold(window, |total, stage| total + stage)
     }
 
     fn max_stage_duration(&self, stage: &Stage) -> Ticks {
         let meeting = match stage.decider {
-            Decider::Body(body) if stage.at_meeting => self.meeting_interval(body),
+            Decider::Body(body) if stage.at_meeting => self.longest_wait_for_meeting(body),
             Decider::Body(_) | Decider::OwnCell | Decider::Nobody => Ticks(0),
         };
         let once = stage.mechanism.longest_clock().or(stage.mechanism.wakes()).or(stage.lapses_after).unwrap_or(meeting)
@@ -23,7 +24,7 @@ impl Scenario {
                 let before_the_last = Ticks((once + takes).0.saturating_mul(u32::from(at_most.saturating_sub(1))));
                 longest.max(before_the_last + once + last + once)
             }
-            Next::Continue | Next::Reject | Next::Escalate(_) => longest,
+            Next::Accept | Next::Continue | Next::Reject | Next::Escalate(_) => longest,
         })
     }
 
@@ -33,11 +34,11 @@ impl Scenario {
             (Judge::Body(body), _) | (Judge::OtherMembers, Decider::Body(body)) => Some(body),
             (Judge::OtherMembers, Decider::OwnCell | Decider::Nobody) => None,
         };
-        let meeting = judges.map(|body| self.meeting_interval(body)).filter(|every| every.0 > 0);
+        let meeting = judges.and_then(|body| self.bodies[body.idx()].meets.as_ref()?.longest_interval());
         stage.judging.or(meeting).unwrap_or(self.judging)
     }
 
-    fn meeting_interval(&self, body: BodyId) -> Ticks {
-        self.bodies[body.idx()].meets.as_ref().map_or(Ticks(0), |meets| meets.every)
+    fn longest_wait_for_meeting(&self, body: BodyId) -> Ticks {
+        self.bodies[body.idx()].meets.as_ref().map_or(Ticks(0), Meetings::longest_wait)
     }
 }

@@ -4,7 +4,7 @@
 //! ending as early as it can and once as late. Who comes to a stage later never leaves it sooner, so one moment for each stage is enough.
 //! Where the calendar is too long for that, every wait is taken at its shortest and its longest: wider bounds, and still true.
 
-use crate::scenario::{Kind, Scenario};
+use crate::scenario::{Dates, Kind, Meetings, Scenario, Schedule};
 use folkmoot_base::rules::route::{self, Decider, Ending, Judge, Stage, Step};
 use folkmoot_base::units::{BodyId, Money, StageId, Ticks, gcd};
 use std::collections::{BTreeMap, BTreeSet};
@@ -28,6 +28,8 @@ pub struct Timing {
 impl Timing {
     /// A meeting is void, or its agenda is full.
     pub const ADJOURNMENT: &str = "a meeting does not get to it";
+    /// A body meets only on demand, and too few want a meeting.
+    const NO_CALL: &str = "too few members ask for a meeting";
     /// Only so many requests are let in.
     pub const QUEUE: &str = "it has to wait its turn";
 }
@@ -112,19 +114,29 @@ impl RouteTimeEstimator<'_> {
     /// Ticks until the first acceptance, or until the last decision.
     fn route_duration(&mut self, start: u64) -> Result<Option<u64>, StageId> {
         let route = &self.decision_kind.route;
-        let Step::Enter(first) = route::begin(route, self.proposal_cost) else { return Ok(Some(0)) };
+        self.n_search_steps += u64::from(self.decision_kind.windows.is_some());
+        let windows =
+            self.decision_kind.windows.as_ref().filter(|_| self.is_worst_case || self.decision_kind.urgent_share.is_none());
+        let admitted = windows.map_or(start, |windows| self.next_date(windows, start));
+        let Step::Enter(first) = route::begin(route, self.proposal_cost) else { return Ok(Some(admitted - start)) };
         let extreme = if self.is_worst_case { u64::max } else { u64::min };
-        let (mut due, mut end) = (BTreeMap::from([((0_u8, first.0), start)]), None);
+        let (mut due, mut end) = (BTreeMap::from([((0_u8, first.0), admitted)]), None);
         let mut known = due.clone();
         while let Some(((revisions, at), comes)) = due.pop_first() {
             self.n_search_steps += 1;
             let (id, stage) = (StageId(at), &route[usize::from(at)]);
             let opens = stage.one_per.map_or(comes, |period| self.period_end(period, comes) + 1);
             let latest = if self.is_worst_case { Some(self.latest_end(stage, opens).ok_or(id)?) } else { None };
-            for ending in Ending::ALL {
-                let Some(earliest) = self.earliest_end(stage, opens, ending) else { continue };
-                let (decided, next) = latest.unwrap_or(earliest);
-                let (place, comes) = match route::advance(route, id, ending, self.proposal_cost, revisions) {
+            let cost = self.proposal_cost;
+            let ended = Ending::ALL.map(|ending| {
+                let earliest = self.earliest_end(stage, opens, ending)?;
+                Some((route::advance(route, id, ending, cost, revisions), latest.unwrap_or(earliest)))
+            });
+            let skipped =
+                route::skip(route, Step::Enter(id), cost).filter(|_| stage.optional.is_some() || stage.is_skipped_if_urgent);
+            for (step, (decided, next)) in ended.into_iter().flatten().chain(skipped.map(|step| (step, end_at_tick_start(comes))))
+            {
+                let (place, comes) = match step {
                     Step::Enter(to) | Step::Escalate(to) => ((revisions, to.0), next),
                     Step::Revise(to, takes) => ((revisions + 1, to.0), tick_after(next, takes)),
                     Step::Rejected | Step::Lapsed | Step::Withdrawn if !self.is_worst_case => continue,
@@ -191,7 +203,7 @@ impl RouteTimeEstimator<'_> {
     /// When an objection of this tick is ruled on; `None` without judges.
     fn ruling_tick(&mut self, stage: &Stage, raised: u64) -> Option<u64> {
         let judges = stage.judges(self.proposer_body)?;
-        let meeting = if stage.judging.is_none() { self.next_meeting(Some(judges), raised + 1) } else { None };
+        let meeting = if stage.judging.is_none() { self.next_hearing(judges, raised + 1) } else { None };
         match (meeting, stage.lapses_after) {
             (Some(_), None) => self.record_adjournment(judges),
             // They may put it off until it lapses, and no longer.
@@ -203,19 +215,63 @@ impl RouteTimeEstimator<'_> {
 
     fn record_adjournment(&mut self, body: BodyId) {
         self.timing_caveats.insert(Timing::ADJOURNMENT);
-        self.adjournment_lengths.extend(self.scenario.bodies[body.idx()].meets.as_ref().map(|meets| meets.every));
+        let Some(meets) = &self.scenario.bodies[body.idx()].meets else { return };
+        self.adjournment_lengths.insert(meets.longest_interval().unwrap_or(meets.every));
+        self.adjournment_lengths.extend(meets.convening.reconvene.map(|reconvene| reconvene.after));
+        self.adjournment_lengths.extend(meets.convening.special.as_ref().map(|special| special.notice + Ticks(1)));
     }
 
-    /// The first meeting of a body from a tick on; `None` if it has none.
-    fn next_meeting(&mut self, body: Option<BodyId>, from: u64) -> Option<u64> {
-        let every = self.scenario.bodies[body?.idx()].meets.as_ref()?.every;
-        Some(self.period_end(every, from))
+    /// The first meeting of a body that takes up what comes before it on a tick; `None` if it has none.
+    fn next_meeting(&mut self, body: Option<BodyId>, opens: u64) -> Option<u64> {
+        let meets = self.scenario.bodies[body?.idx()].meets.as_ref()?;
+        let is_waived = meets.convening.is_notice_waivable && !self.is_worst_case;
+        let with_notice = |notice: Ticks| if is_waived { opens } else { tick_after(opens, notice) };
+        let regular = self.next_regular(meets, with_notice(meets.convening.notice));
+        let special = match &meets.convening.special {
+            None => None,
+            Some(special) if !self.is_worst_case => Some(with_notice(special.notice)),
+            Some(special) if !special.is_automatic() && regular.is_some() => None,
+            Some(special) => {
+                self.timing_caveats.extend((!special.is_automatic()).then_some(Timing::NO_CALL));
+                meets.longest_special_wait().map(|wait| tick_after(opens, wait))
+            }
+        };
+        regular.into_iter().chain(special).min()
+    }
+
+    /// The first meeting of a body that hears objections from a tick on; `None` if it judges them between meetings.
+    fn next_hearing(&mut self, body: BodyId, from: u64) -> Option<u64> {
+        let meets = self.scenario.bodies[body.idx()].meets.as_ref()?;
+        let can_be_sooner = meets.convening.special.is_some() || meets.convening.reconvene.is_some();
+        self.next_regular(meets, from).map(|regular| if can_be_sooner && !self.is_worst_case { from } else { regular })
+    }
+
+    fn next_regular(&mut self, meets: &Meetings, from: u64) -> Option<u64> {
+        match &meets.convening.schedule {
+            Schedule::Periodic => Some(self.period_end(meets.every, from)),
+            Schedule::Calendar(dates) => Some(self.next_date(dates, from)),
+            Schedule::OnDemand => None,
+        }
+    }
+
+    /// The first tick from this one on that falls on one of the dates.
+    fn next_date(&mut self, dates: &Dates, tick: u64) -> u64 {
+        self.note_cycle(dates.cycle());
+        match (self.uses_calendar_dates, self.is_worst_case) {
+            (true, _) => dates.next(tick),
+            (false, true) => tick_after(tick, dates.longest_gap()),
+            (false, false) => tick,
+        }
+    }
+
+    fn note_cycle(&mut self, ticks: u64) {
+        self.calendar_cycle_ticks = (self.calendar_cycle_ticks / gcd(self.calendar_cycle_ticks, ticks)).saturating_mul(ticks);
     }
 
     /// The last tick of the period under way.
     fn period_end(&mut self, period: Ticks, tick: u64) -> u64 {
         let period = u64::from(period.0.max(1));
-        self.calendar_cycle_ticks = (self.calendar_cycle_ticks / gcd(self.calendar_cycle_ticks, period)).saturating_mul(period);
+        self.note_cycle(period);
         match (self.uses_calendar_dates, self.is_worst_case) {
             (true, _) => tick - tick % period + period - 1,
             (false, true) => tick + period - 1,

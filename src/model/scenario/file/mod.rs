@@ -6,6 +6,7 @@
 pub mod adversary;
 pub mod changes;
 pub mod distribution;
+pub mod meetings;
 pub mod paths;
 pub mod people;
 pub mod protest;
@@ -62,6 +63,10 @@ pub struct ScenarioFile {
     /// day.
     #[serde(default = "default_days::<1>")]
     pub tick: Length,
+    /// Calendar date of the first day, such as `"1 April"`, for meetings and windows in named `months`; every year has 365 days.
+    /// Absent: 1 January.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub starts_on: Option<String>,
     /// Initial period that is excluded from all metrics. Default: 0 days.
     #[serde(default = "default_days::<0>")]
     pub warm_up: Length,

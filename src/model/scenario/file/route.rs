@@ -1,8 +1,9 @@
 //! File format of the route of a kind of decision, stage by stage.
 
+use super::meetings::WindowsFile;
 use crate::scenario::{Instalments, Limit};
 use folkmoot_base::rules::{self, Resolve};
-use folkmoot_base::units::{Money, Weight};
+use folkmoot_base::units::{Money, Ratio, Weight};
 use folkmoot_base::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -20,6 +21,10 @@ pub struct DecisionFile {
     /// Time that a member must wait to propose again after a proposal was stopped, above 0. Absent: no wait.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub again_after: Option<Length>,
+    /// Submission windows: a proposal enters the route only at these times of the year, and otherwise waits for the next window.
+    /// Absent: at any time.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub windows: Option<WindowsFile>,
     /// Tokens that must back a proposal both when it is submitted and when it is carried out; any holder of that many tokens can
     /// sponsor an honest proposal. Absent: none.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -42,9 +47,23 @@ pub struct DecisionFile {
     /// Payment in instalments. Absent: all at once.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub instalments: Option<Instalments>,
+    /// Emergencies, which do not wait for a submission window and may skip stages. Absent: there are none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub urgent: Option<UrgentFile>,
     /// The stages of this kind of decision. A proposal goes through every stage that applies to it, in order, and is accepted
     /// once it has passed them all.
     pub route: Vec<StageFile>,
+}
+
+/// The emergencies among the proposals of a kind. No motion and no proposal of the adversary counts as one.
+#[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct UrgentFile {
+    /// Share of the proposals that are emergencies, 0 to 1.
+    pub share: Ratio,
+    /// Stages that an emergency skips. Default: none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub skips: Vec<String>,
 }
 
 macro_rules! stages {
@@ -62,6 +81,10 @@ macro_rules! stages {
             /// `escalated`: the stage is entered only by escalation, and is otherwise skipped.
             #[serde(skip_serializing_if = "Option::is_none")]
             pub only: Option<OnlyFile>,
+            /// Makes the stage a choice: the share of proposals that are taken to it, 0 to 1; the others skip it. With
+            /// `on_pass = "accept"` it is an alternative to the stages after it. Absent: it cannot be skipped.
+            #[serde(skip_serializing_if = "Option::is_none")]
+            pub optional: Option<Ratio>,
             $(
                 $(#[$doc])*
                 #[serde(skip_serializing_if = "Option::is_none")]
@@ -193,6 +216,8 @@ pub enum NextFile {
         #[serde(skip_serializing_if = "Option::is_none")]
         last: Option<Length>,
     },
+    /// The proposal is accepted without any further stage.
+    Accept,
 }
 
 fn default_on_pass() -> NextFile {

@@ -1,14 +1,15 @@
 //! File format of bodies, cells and proposal streams.
 
 use super::distribution::Law;
+use super::meetings::MeetsFile;
 use super::people::Traits;
 use super::{ByName, default_percent};
 use crate::scenario::optional_keys::with_defaults;
 use crate::scenario::{BodyKind, Budget, Distribution, Limit, Pays, ProposedFile, Wallet, archetype::Archetype};
 use folkmoot_base::rules::Federation;
 use folkmoot_base::rules::election::Election;
-use folkmoot_base::units::{Ratio, Ticks};
-use folkmoot_base::written::{Length, NonNegative, Positive, Rate, Threshold};
+use folkmoot_base::units::Ratio;
+use folkmoot_base::written::{Length, NonNegative, Positive, Rate};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -21,7 +22,7 @@ pub struct BodyFile {
     pub kind: BodyKind,
     /// The body's meeting schedule. Absent: it holds no meetings.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub meets: Option<Meetings<Length>>,
+    pub meets: Option<MeetsFile>,
     /// How the body's votes are divided among the groups that sit in it. Absent: every seat counts by itself.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub federation: Option<Federation<ByName<Ratio>>>,
@@ -41,6 +42,20 @@ pub struct BodyFile {
     /// stays in the organisation, but cannot return to this body. Absent: no removal.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub removal: Option<ProposedFile>,
+    /// Bodies, declared earlier, in one of which a member must hold a seat to hold one here, as for officers chosen from the
+    /// directors or a committee of office holders. Default: none is required.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub among: Vec<String>,
+    /// Elected bodies in which a member may hold only so many seats at once, this body included. Absent: no limit.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub incompatible: Option<crate::scenario::Incompatibility<String>>,
+    /// Body whose members stand in while nobody can act in this elected body, because of a vacancy or a suspension. Absent: none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub deputy: Option<String>,
+    /// When members become inactive: they cannot vote or propose, and do not count towards a quorum. Attending a meeting makes
+    /// them active again. Absent: never.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub inactive: Option<crate::scenario::Inactivity>,
     /// The most that the body may approve. It applies unless another body votes on the proposal or consents to it later; a
     /// proposal above it is not paid. Absent: no limit.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -56,26 +71,6 @@ pub struct BodyFile {
 pub struct DrawnFile {
     /// Seats on the panel, from 1. If the body has fewer members, all of them sit.
     pub seats: u32,
-}
-
-/// A body's meetings. Attendees read unread proposals at the meeting, which uses up their attention for the following days.
-// They fall on ticks `every - 1`, `2 * every - 1` and so on.
-#[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
-#[serde(deny_unknown_fields)]
-#[schemars(rename = "MeetsFile")]
-pub struct Meetings<T = Ticks> {
-    /// Time between two meetings, above 0.
-    pub every: T,
-    /// Probability that a member attends, 0 to 1. Default: 1.
-    #[serde(default = "default_percent::<100>")]
-    pub attendance: Ratio,
-    /// Maximum number of items per meeting, from 1. Absent: no limit.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub slots: Option<u32>,
-    /// Share of the seats that must attend, 0 to 1; meeting it exactly is enough. Absent: none.
-    #[serde(default, deserialize_with = "Threshold::read", skip_serializing_if = "Option::is_none")]
-    #[schemars(with = "Option<Threshold>")]
-    pub quorum: Option<Ratio>,
 }
 
 /// A team that proposes and carries out work.
@@ -95,7 +90,7 @@ pub struct CellFile {
     pub work: Option<WorkFile>,
     /// Meeting schedule of the cell's own body. Absent: it holds no meetings, and its members are always available.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub meets: Option<Meetings<Length>>,
+    pub meets: Option<MeetsFile>,
     /// Money per member and day of work, in currency units, above 0. Default: 150, assumed.
     #[serde(default = "default_day_rate")]
     pub day_rate: Positive,

@@ -1,11 +1,11 @@
-//! Resolves bodies and their meetings.
+//! Resolves bodies.
 
 use super::Resolver;
-use crate::scenario::file::{ByName, GroupFile, Length};
+use crate::scenario::file::{ByName, GroupFile};
 use crate::scenario::{Body, BodyKind, Meetings};
 use folkmoot_base::dice::Key;
 use folkmoot_base::rules::Federation;
-use folkmoot_base::units::{GroupId, Ratio, Ticks};
+use folkmoot_base::units::{BodyId, GroupId, Ratio, Ticks};
 
 impl Resolver<'_, '_> {
     /// Bodies of the file, then one per cell.
@@ -13,7 +13,7 @@ impl Resolver<'_, '_> {
         let file = self.file;
         let mut bodies = Vec::new();
         for (name, body) in &file.bodies.0 {
-            let meets = self.resolve_meetings(&format!("bodies.{name}.meets"), body.meets.as_ref());
+            let meets = self.resolve_meetings(&format!("bodies.{name}.meets"), body.meets.as_ref(), body.elected.is_some());
             let made = self.resolve_body(name, body.kind, meets);
             let federation =
                 body.federation.as_ref().map(|federation| self.resolve_federation(name, federation, &made.groups_in_any_version));
@@ -27,13 +27,16 @@ impl Resolver<'_, '_> {
             bodies.push(Body { federation, drawn, elected, ex_officio, votes_after, limit, wallet, ..made });
         }
         for (name, cell) in &file.cells.0 {
-            let meets = self.resolve_meetings(&format!("cells.{name}.meets"), cell.meets.as_ref());
+            let meets = self.resolve_meetings(&format!("cells.{name}.meets"), cell.meets.as_ref(), false);
             let wallet = self.resolve_wallet(&format!("cells.{name}.wallet"), cell.wallet);
             if wallet.is_some() && cell.budget.is_some() {
                 let hint = "remove `budget`: the wallet pays for all of the cell's work";
                 self.error_hint(&format!("cells.{name}.budget"), "expected a `wallet` or a `budget`, found both", hint);
             }
             bodies.push(Body { wallet, ..self.resolve_body(name, BodyKind::Cell, meets) });
+        }
+        for (at, (_, written)) in file.bodies.0.iter().enumerate() {
+            bodies[at].eligibility = self.resolve_eligibility(BodyId::at(at), written, &bodies);
         }
         bodies
     }
@@ -65,6 +68,7 @@ impl Resolver<'_, '_> {
             removal: None,
             groups_in_any_version,
             votes_after: Ticks(0),
+            eligibility: crate::scenario::Eligibility::default(),
         }
     }
 
@@ -97,16 +101,5 @@ impl Resolver<'_, '_> {
             self.check_shares_sum(&path, parts.iter().copied());
         }
         Federation::Shares(parts)
-    }
-
-    fn resolve_meetings(&mut self, path: &str, meets: Option<&Meetings<Length>>) -> Option<Meetings> {
-        let meets = meets?;
-        self.check_positive(&format!("{path}.slots"), "slot", meets.slots, "omit `slots` for meetings without a limit");
-        Some(Meetings {
-            every: self.positive_ticks(&format!("{path}.every"), meets.every),
-            attendance: meets.attendance,
-            slots: meets.slots,
-            quorum: meets.quorum,
-        })
     }
 }

@@ -15,8 +15,11 @@ mod changes;
 mod conditions;
 mod defaults;
 mod durations;
+mod eligibility;
+mod meetings;
 mod membership;
 mod names;
+mod optional_stages;
 mod organisation;
 mod panels_and_elections;
 mod people;
@@ -181,6 +184,7 @@ impl Resolver<'_, '_> {
     fn check_whole_scenario(&mut self, scenario: &Scenario) {
         let file = self.file;
         self.check_nonzero_duration("tick", file.tick);
+        self.check_start_date();
         self.check_nonzero_duration("report_every", file.report_every);
         self.check_positive("replicates", "replicate", Some(file.replicates), "");
         if u64::from(file.replicates) > MOST_RUNS {

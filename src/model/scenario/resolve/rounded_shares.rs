@@ -16,6 +16,14 @@ impl Resolver<'_, '_> {
                 let n_seats = body.seats(seats.groups);
                 self.check_rounded_share(&format!("{table}.{}.meets.quorum", body.name), (quorum, Enough::AtLeast), n_seats);
             }
+            let rules = body.meets.as_ref().map(|meets| (meets.quorum, &meets.convening));
+            let second = rules.and_then(|(first, rules)| rules.reconvene?.quorum.filter(|second| Some(*second) != first));
+            let callers = rules.and_then(|(_, rules)| rules.special.as_ref()?.share);
+            for (key, share) in [("reconvene.quorum", second), ("special.share", callers)] {
+                let Some(share) = share else { continue };
+                let path = format!("{table}.{}.meets.{key}", body.name);
+                self.check_rounded_share(&path, (share, Enough::AtLeast), body.seats(seats.groups));
+            }
             let elected = body.elected.as_ref().and_then(|elected| Some((elected.recall?, seats.bodies.get(elected.by.idx())?)));
             if let Some((recall, by)) = elected {
                 let path = format!("bodies.{}.elected.recall.share", body.name);

@@ -71,10 +71,13 @@ impl Resolver<'_, '_> {
         for (name, kind) in &file.decisions.0 {
             let path = format!("decisions.{name}.route");
             let stages = kind.route.iter().enumerate();
-            let route: Route = stages.map(|(i, stage)| self.stage(&format!("{path}.{i}"), stage, &kind.route, &seats)).collect();
+            let mut route: Route =
+                stages.map(|(i, stage)| self.stage(&format!("{path}.{i}"), stage, &kind.route, &seats)).collect();
             self.check_stage_names(&path, &kind.route);
             self.check_stages_reachable(&path, &route);
             self.check_route_terminates(&path, &route);
+            self.check_optional_stages(&path, &route);
+            kind.urgent.iter().for_each(|urgent| self.mark_urgent_skips(name, urgent, &mut route));
             let admission = self.resolve_admission(&format!("decisions.{name}"), kind);
             kinds.push(Kind {
                 name: name.clone(),
@@ -83,7 +86,9 @@ impl Resolver<'_, '_> {
                 moves_money: kind.moves_money != Some(false),
                 limit: self.resolve_limit(&format!("decisions.{name}.limit"), kind.limit),
                 uses_reserve: kind.uses_reserve,
+                urgent_share: kind.urgent.as_ref().map(|urgent| urgent.share),
                 instalments: self.resolve_instalments(&format!("decisions.{name}.instalments"), kind.instalments),
+                windows: kind.windows.as_ref().map(|windows| self.resolve_windows(&format!("decisions.{name}.windows"), windows)),
             });
         }
         kinds
@@ -122,6 +127,9 @@ impl Resolver<'_, '_> {
             recuses_proposer: stage.recuse.is_some(),
             recuses_beneficiaries: stage.recuse == Some(RecuseFile::Beneficiaries),
             chair: stage.vote.as_ref().and_then(|vote| self.resolve_chair(path, vote.casting_vote.as_deref()?, decider, seats)),
+            chair_office: stage.vote.as_ref().and_then(|vote| self.chair_office(vote.casting_vote.as_deref()?)),
+            optional: stage.optional,
+            is_skipped_if_urgent: false,
             at_a_time: stage.at_a_time,
             one_per: stage.one_per.map(|length| self.positive_ticks(&format!("{path}.one_per"), length)),
             lapses_after: stage.lapses_after.map(|length| self.positive_ticks(&format!("{path}.lapses_after"), length)),
@@ -160,6 +168,7 @@ impl Resolver<'_, '_> {
         match next {
             NextFile::Continue => Next::Continue,
             NextFile::Reject => Next::Reject,
+            NextFile::Accept => Next::Accept,
             NextFile::Revise { at_most, takes, last } => {
                 self.check_positive(&format!("{path}.revise.at_most"), "revision", Some((*at_most).into()), "");
                 let takes = self.durations.ticks(&format!("{path}.revise.takes"), *takes);
@@ -279,7 +288,7 @@ fn is_stage_reachable(route: &Route, from: usize, to: usize) -> bool {
             match next {
                 Next::Continue => open.extend((here + 1..route.len()).filter(|ahead| !route[*ahead].guard.only_escalated)),
                 Next::Escalate(target) => open.push(target.idx()),
-                Next::Reject | Next::Revise { .. } => {}
+                Next::Accept | Next::Reject | Next::Revise { .. } => {}
             }
         }
     }

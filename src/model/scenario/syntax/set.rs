@@ -38,7 +38,7 @@ pub const SETTINGS: [&str; 16] = [
 ];
 
 /// Controls inside a table that can be absent too, each with the number of words before it in its path.
-const CONTROLS: [(usize, &str); 19] = [
+const CONTROLS: [(usize, &str); 33] = [
     (2, "budget"),
     (1, "reserve"),
     (1, "income"),
@@ -49,6 +49,11 @@ const CONTROLS: [(usize, &str); 19] = [
     (2, "wallet"),
     (2, "instalments"),
     (2, "removal"),
+    (3, "notice"),
+    (3, "special"),
+    (3, "reconvene"),
+    (3, "seat_lost_after"),
+    (2, "windows"),
     (3, "recall"),
     (3, "by_election"),
     (2, "joins"),
@@ -56,6 +61,15 @@ const CONTROLS: [(usize, &str); 19] = [
     (2, "replaced_after"),
     (2, "lends"),
     (2, "votes_after"),
+    (2, "inactive"),
+    (2, "among"),
+    (2, "incompatible"),
+    (2, "deputy"),
+    (3, "co_opted_by"),
+    (3, "nomination"),
+    (2, "urgent"),
+    (4, "optional"),
+    (5, "delegation"),
     (2, "lasts"),
     (2, "confirm"),
 ];
@@ -189,6 +203,12 @@ fn remove_exclusive_keys(table: &mut DeTable, path: &[PathSegment], new: &str) {
     if path.is_empty() || table.contains_key(new) {
         return;
     }
+    let other_schedule: &[&str] = match (path[path.len() - 1].text, new) {
+        ("meets", "every") => &["months", "day"],
+        ("meets", "months") => &["every"],
+        _ => &[],
+    };
+    other_schedule.iter().for_each(|old| drop(table.remove(*old)));
     let may_have = |keys: &[&str]| key_examples::may_have(&segment_names(path), keys);
     let keys = table.keys().map(|key| key.get_ref().to_string());
     let old: Vec<String> =

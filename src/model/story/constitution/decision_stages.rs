@@ -60,8 +60,13 @@ impl TextRenderer<'_> {
             .and_any(sources().filter_map(|source| source.expels).map(expels))
             .and_any(rule.open_at_most.map(open))
             .and_any(rule.again_after.map(pause))
+            .and_any(kind.windows.as_ref().map(super::meetings::windows_clause))
             .and_any(rule.holding.map(holding))
             .and_if(rule.bars_thieves, "a member caught stealing may make no more proposals, and any open ones are void")
+            .and_any(
+                kind.urgent_share
+                    .map(|share| format!("{share} of honest proposals are emergencies, which may be made at any time")),
+            )
             .and_if(kind.route.is_empty(), "every proposal is accepted as it is made")
             .then(self.tasks_clause(id))
             .then(self.payment_clause(id))
@@ -86,9 +91,17 @@ impl TextRenderer<'_> {
         let passes = if rule.asks() == Asks::Nothing { "it has waited that long" } else { "it passes" };
         let queue = |most| format!("this step takes {} at a time; the others wait in order", counted(most, "proposal"));
         let pace = |period| format!("one proposal enters this step every {}; the others wait in order", self.fmt_time(period));
+        let office = stage.chair_office.map(|office| self.body_name(office));
+        let chair = office.or_else(|| stage.chair.map(|chair| self.scenario.people(chair.idx())));
         rule.provisions(&article)
             .then(rule.counts_weight().then(|| rule.weighting().provisions()))
-            .and_any(stage.chair.map(|chair| format!("the casting vote belongs to the {}", self.scenario.people(chair.idx()))))
+            .and_any(chair.map(|chair| format!("the casting vote belongs to the {chair}")))
+            .and_any(
+                stage
+                    .optional
+                    .map(|share| format!("this step is optional: {share} of proposals are taken to it, and the others skip it")),
+            )
+            .and_if(stage.is_skipped_if_urgent, "an emergency skips this step")
             .and_if(stage.recuses_proposer, "its proposer has no say")
             .and_if(stage.recuses_beneficiaries, "nobody who benefits from it has a say")
             .then(self.objection_clause(kind, stage))
@@ -106,7 +119,8 @@ impl TextRenderer<'_> {
     fn clause_subject(&self, route: &[Stage], at: usize) -> String {
         let guard = route[at].guard;
         let least = Money(guard.cost_above.map_or(0, |above| above.0.saturating_add(1)));
-        let follows = route[..at].iter().any(|before| before.guard.holds(least));
+        let follows = route[..at].iter().any(|before| before.guard.holds(least) && before.on_pass != Next::Accept);
+        let has_alternative = route[..at].iter().any(|before| before.optional.is_some() && before.on_pass == Next::Accept);
         let refers = |from: &Stage| {
             [from.on_pass, from.on_block, from.on_lapse].iter().any(|next| matches!(next, Next::Escalate(to) if to.idx() == at))
         };
@@ -115,6 +129,9 @@ impl TextRenderer<'_> {
         match (self.describe_cost_range(guard.cost_above, guard.cost_at_most), follows) {
             _ if guard.only_escalated && from.is_empty() => "a proposal referred here".to_owned(),
             _ if guard.only_escalated => format!("a proposal referred from step {}", joined(&from, "or")),
+            (None, _) if route[at].optional.is_some() => "a proposal that is taken here".to_owned(),
+            (None, false) if has_alternative => "every other proposal".to_owned(),
+            (None, true) if has_alternative => "every other proposal then".to_owned(),
             (None, false) => "every proposal".to_owned(),
             (None, true) => "every proposal then".to_owned(),
             (Some(costs), false) => format!("a proposal {costs}"),
@@ -167,7 +184,7 @@ impl TextRenderer<'_> {
             Judge::OtherMembers => Some("the members who did not object".to_owned()),
             Judge::Body(body) => Some(self.the_body(body)),
         };
-        let meets = |own: &BodyId| stage.judges(*own).is_some_and(|body| self.scenario.bodies[body.idx()].meets.is_some());
+        let meets = |own: &BodyId| stage.judges(*own).is_some_and(|body| self.scenario.bodies[body.idx()].meets_regularly());
         let (proposers, takes) = (self.proposers(kind), self.fmt_time(stage.judging.unwrap_or(self.scenario.judging)));
         let when = match stage.judging {
             None if proposers.iter().all(meets) => "first thing at their next meeting".to_owned(),
@@ -198,6 +215,7 @@ impl TextRenderer<'_> {
         match next {
             Next::Continue => (ending != Ending::Pass).then(|| then("it continues anyway")),
             Next::Reject => (ending == Ending::Pass).then(|| then("it goes no further and is rejected")),
+            Next::Accept => Some(then("it is accepted without any further step")),
             Next::Escalate(to) => Some(then(&format!("it is referred to step {}", to.idx() + 1))),
             Next::Revise { at_most, takes, last } => {
                 let first = self.fmt_time(if at_most == 1 { last } else { takes });

@@ -1,11 +1,11 @@
 //! Describes the members, their contributions and their bodies.
 
 use super::{Chapter, TextRenderer, amount_with_unit};
-use crate::scenario::{Distribution, Group, Meetings, Member};
+use crate::scenario::{Distribution, Group, Member};
 use crate::story::rule_summary::sized_body;
 use crate::story::words::list;
 use folkmoot_base::text::count;
-use folkmoot_base::text::{Prose, at_least, counted, exact_part, is_plural};
+use folkmoot_base::text::{Prose, counted, is_plural};
 use folkmoot_base::units::{BodyId, GroupId};
 
 /// Members of a group that the text names one by one; more are left to the register.
@@ -88,7 +88,7 @@ impl TextRenderer<'_> {
         let n = body.members(&scenario.groups);
         let is_own_group = matches!(body.groups[..], [only] if scenario.people(only.idx()) == name);
         let seats = match (is_own_group || n == 0, is_plural(&name)) {
-            _ if body.elected.is_some() => format!("the seats of the {name} are open to {}", list(&groups)),
+            _ if body.elected.is_some() || !body.eligibility.among.is_empty() => format!("the seats of the {name} are open to {}", list(&groups)),
             (true, true) if n == 0 && scenario.evolves() => format!("the {name} form a body"),
             (true, true) => format!("{} form a body", sized_body(&name, n)),
             (true, false) if n == 1 && !name.ends_with("team") => format!("the {name} is an office of one person"),
@@ -113,16 +113,8 @@ impl TextRenderer<'_> {
             .and_any(body.drawn.map(|n| format!("for each proposal, {} of them must be drawn by lot to decide", count(n))))
             .then(body.meets.as_ref().map(|meets| self.meetings_clause(meets, attendees)))
             .then(self.seating_clause(id))
+            .then(self.eligibility_clause(body))
             .then(budget)
             .then(self.body_controls_clause(id))
-    }
-
-    fn meetings_clause(&self, meets: &Meetings, who: &str) -> Prose {
-        let quorum = |share| format!("it can decide only if {} of {who} are present", at_least(share, exact_part));
-        let slots = |slots| format!("it takes up at most {}, the oldest first", counted(slots, "item"));
-        Prose::of(format!("a meeting is held every {}", self.fmt_time(meets.every)))
-            .and(meets.quorum.map_or_else(|| "it has no quorum".to_owned(), quorum))
-            .and_if(meets.quorum.is_some(), "otherwise its proposals wait for the next meeting")
-            .and_any(meets.slots.map(slots))
     }
 }

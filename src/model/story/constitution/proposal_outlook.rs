@@ -90,7 +90,7 @@ impl TextRenderer<'_> {
         });
         let recesses: Vec<String> = recesses.into_iter().map(|recess| self.fmt_time(recess)).collect();
         let sentences = match worst {
-            _ if begin(&kind.route, cost) == Step::Passed => {
+            _ if begin(&kind.route, cost) == Step::Passed && kind.windows.is_none() => {
                 Prose::of(format!("no step applies, so a proposal is accepted at once{but}"))
             }
             Ok(worst) if !unless.is_empty() => {

@@ -3,27 +3,53 @@
 #![doc = include_str!("../../odd/meetings.md")]
 
 use crate::event::Event;
-use crate::reuse::{ReusableBuffer, take_each};
-use crate::scenario::Meetings;
+use crate::reuse::ReusableBuffer;
+use crate::scenario::{Meetings, Schedule};
 use crate::world::World;
 use crate::world::attention::readers::Flags;
 use crate::world::attention::reading::JudgementContext;
 use crate::world::decisions::slot::Slot;
 use folkmoot_base::dice::{Key, Purpose};
-use folkmoot_base::units::{BodyId, PartyId};
+use folkmoot_base::units::{BodyId, PartyId, Ratio, Tick, Ticks};
 
-/// The agenda of every body, oldest item first, and who is present at the meeting under way.
+/// The agenda of every body, and who is present at the meeting under way.
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct Agendas {
-    body_items: Vec<Vec<Slot>>,
+    pub(super) bodies: Vec<Agenda>,
     roster: Vec<PartyId>,
 }
+
+/// What waits for one body, and the meetings that are due besides its regular ones.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Agenda {
+    /// The oldest first.
+    pub items: Vec<Slot>,
+    /// How many of the first items have been considered for a special meeting since the last meeting.
+    pub n_canvassed: usize,
+    pub special: Option<Sitting>,
+    pub reconvened: Option<Sitting>,
+}
+
+/// A special or reconvened meeting.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Sitting {
+    pub on: Tick,
+    /// It takes up the items that came before the body on this tick or earlier.
+    pub notified_by: Tick,
+}
+
+/// Meetings that do not follow a period are numbered by their tick, from here.
+const FIRST_DATED_MEETING: u64 = 1 << 32;
 
 impl Agendas {
     /// Empty agendas for this many bodies.
     pub fn restart(&mut self, n_bodies: usize) {
-        *self = Agendas { body_items: take_each(&mut self.body_items, n_bodies), roster: self.roster.emptied() };
-        self.body_items.iter_mut().for_each(|agenda| agenda.reserve(16));
+        self.bodies.resize_with(n_bodies, Agenda::default);
+        for agenda in &mut self.bodies {
+            *agenda = Agenda { items: agenda.items.emptied(), ..Agenda::default() };
+            agenda.items.reserve(16);
+        }
+        self.roster.clear();
     }
 
     /// Who is at the meeting under way.
@@ -33,41 +59,92 @@ impl Agendas {
 
     /// A proposal waits for a meeting of this body.
     pub fn put_on_agenda(&mut self, body: BodyId, slot: Slot) {
-        self.body_items[body.idx()].push(slot);
+        self.bodies[body.idx()].items.push(slot);
     }
 
     /// It waits no longer, if it did.
     pub fn take_off_agenda(&mut self, body: BodyId, slot: Slot) {
-        let agenda = &mut self.body_items[body.idx()];
-        if let Some(at) = agenda.iter().position(|waiting| *waiting == slot) {
-            agenda.remove(at);
+        let agenda = &mut self.bodies[body.idx()];
+        if let Some(at) = agenda.items.iter().position(|waiting| *waiting == slot) {
+            agenda.items.remove(at);
+            agenda.n_canvassed -= usize::from(at < agenda.n_canvassed);
         }
     }
 }
 
-impl<'s> World<'s> {
+impl World<'_> {
     /// Holds the meetings of the day. Objections come first, then proposals, until the slots are used up.
     ///
     /// What an attender has not read is read at the meeting, at the expense of the days that follow.
     pub(crate) fn hold_meetings(&mut self) {
-        for id in (0..self.scenario.bodies.len()).map(BodyId::at) {
-            let Some((meets, subject)) = self.todays_meeting(id).filter(|_| !self.is_body_absent(id)) else { continue };
-            self.gather_attendees(id, meets, subject);
-            let present = u32::try_from(self.agendas.roster.len()).expect("members are counted in u32");
-            let still_there = self.seats.members(id).filter(|party| self.parties.active[party.idx()]).count() as u64;
-            let quorate = meets.quorum.is_none_or(|quorum| quorum.is_reached_by(u64::from(present), still_there));
-            self.events.push(Event::Met(id, present, quorate));
-            if quorate && present > 0 {
-                let mut slots = meets.slots.unwrap_or(u32::MAX);
-                self.hear_objections(id, &mut slots);
-                self.handle_agenda(id, slots);
+        for (id, body) in self.scenario.bodies.iter().enumerate() {
+            let (id, now) = (BodyId::at(id), self.now);
+            let Agenda { special, reconvened, n_canvassed, .. } = &mut self.agendas.bodies[id.idx()];
+            let called = [special, reconvened].map(|sitting| sitting.take_if(|sitting| sitting.on <= now));
+            if called.iter().any(Option::is_some) {
+                *n_canvassed = 0;
+            }
+            let Some(meets) = &body.meets else { continue };
+            // A meeting that was called for business which has gone since is cancelled.
+            let [special, reconvened] =
+                called.map(|sitting| sitting.map(|it| it.notified_by).filter(|by| self.has_business(id, *by)));
+            let regular = self.regular_meeting(id);
+            if (regular.is_some() || special.or(reconvened).is_some()) && !self.is_body_absent(id) {
+                let subject = regular.unwrap_or_else(|| self.dated_meeting(id));
+                self.gather_attendees(id, meets, subject);
+                self.note_attendance(id, subject);
+                let notified_by = regular.and_then(|_| now.0.checked_sub(meets.convening.notice.0)).map(Tick).max(special);
+                self.hold_meeting((id, meets), (regular.is_some() || special.is_some()).then_some(notified_by), reconvened);
             }
         }
     }
 
-    /// Members who are known to miss today's meeting of a body; `None` if it has none.
+    /// Meetings that fall on the same day are held as one, in which reconvened business keeps its own quorum.
+    ///
+    /// * `first`: if this is a first attempt, the tick by which its items must have come; `None` inside if nothing can have had notice.
+    /// * `second`: the same for a reconvened meeting.
+    fn hold_meeting(&mut self, (id, meets): (BodyId, &Meetings), first: Option<Option<Tick>>, second: Option<Tick>) {
+        let present = u32::try_from(self.agendas.roster.len()).expect("members are counted in u32");
+        let still_there = self.seats.members(id).filter(|party| self.parties.active[party.idx()]).count() as u64;
+        let reaches = |quorum: Option<Ratio>| quorum.is_none_or(|quorum| quorum.is_reached_by(u64::from(present), still_there));
+        let (rules, is_quorate) = (&meets.convening, first.is_some() && reaches(meets.quorum));
+        let second = second.filter(|_| reaches(rules.reconvene.map_or(meets.quorum, |reconvene| reconvene.quorum)));
+        let notified_by = first.flatten().filter(|_| is_quorate).max(second);
+        self.events.push(Event::Met(id, present, is_quorate || second.is_some()));
+        if (is_quorate || second.is_some()) && present > 0 {
+            let mut slots = meets.slots.unwrap_or(u32::MAX);
+            self.hear_objections(id, &mut slots);
+            self.handle_agenda(id, slots, notified_by, rules.is_notice_waivable && u64::from(present) == still_there);
+        }
+        self.agendas.bodies[id.idx()].n_canvassed = 0;
+        if let (Some(notified_by), Some(reconvene)) = (first.filter(|_| !is_quorate), rules.reconvene) {
+            self.adjourn(id, notified_by, reconvene.after);
+        }
+        if rules.seat_lost_after.is_some() {
+            self.count_absences(id);
+        }
+    }
+
+    /// Sets a date for the business of a meeting that missed its quorum, unless there is none or a date is set already.
+    fn adjourn(&mut self, body: BodyId, notified_by: Option<Tick>, after: Ticks) {
+        let is_free = self.agendas.bodies[body.idx()].reconvened.is_none();
+        if let Some(notified_by) = notified_by.filter(|by| is_free && self.has_business(body, *by)) {
+            let on = self.now + after;
+            self.agendas.bodies[body.idx()].reconvened = Some(Sitting { on, notified_by });
+            self.events.push(Event::Adjourned(body, on.0));
+        }
+    }
+
+    /// Returns whether an objection waits for a body, or an item that came by this tick and has not been taken up.
+    fn has_business(&self, body: BodyId, notified_by: Tick) -> bool {
+        let mut stages = self.agendas.bodies[body.idx()].items.iter().map(|slot| self.stage_state(*slot));
+        stages.any(|stage| !stage.tabled && stage.opened <= notified_by) || self.objections.await_meeting_of(body)
+    }
+
+    /// Members who are known to miss today's regular meeting of a body; `None` if it has none that takes up a proposal of today.
     pub(in crate::world) fn known_absentees(&self, body: BodyId) -> Option<impl Iterator<Item = PartyId>> {
-        let (meets, subject) = self.todays_meeting(body)?;
+        let meets = self.scenario.bodies[body.idx()].meets.as_ref().filter(|meets| meets.convening.notice == Ticks(0))?;
+        let subject = self.regular_meeting(body)?;
         let is_excused = move |party: &PartyId| {
             let attendance =
                 self.scenario.groups[self.parties.group[party.idx()].idx()].attendance(&self.scenario.bodies[body.idx()], meets);
@@ -77,11 +154,19 @@ impl<'s> World<'s> {
         Some(self.seats.members(body).filter(move |party| !self.parties.active[party.idx()] || is_excused(party)))
     }
 
-    /// Today's meeting of a body, with the address of its dice.
-    fn todays_meeting(&self, id: BodyId) -> Option<(&'s Meetings, Key)> {
+    /// Returns the address of the random numbers of today's regular meeting; `None` if a body has none.
+    fn regular_meeting(&self, id: BodyId) -> Option<Key> {
         let body = &self.scenario.bodies[id.idx()];
-        let meets = body.meets.as_ref().filter(|meets| (self.now.0 + 1).is_multiple_of(meets.every.0))?;
-        Some((meets, body.key.nth(u64::from(self.now.0 / meets.every.0))))
+        let Meetings { every, convening, .. } = body.meets.as_ref()?;
+        match &convening.schedule {
+            Schedule::Periodic => (self.now.0 + 1).is_multiple_of(every.0).then(|| body.key.nth(u64::from(self.now.0 / every.0))),
+            Schedule::Calendar(dates) => dates.includes(self.now.0).then(|| self.dated_meeting(id)),
+            Schedule::OnDemand => None,
+        }
+    }
+
+    fn dated_meeting(&self, id: BodyId) -> Key {
+        self.scenario.bodies[id.idx()].key.nth(FIRST_DATED_MEETING + u64::from(self.now.0))
     }
 
     fn gather_attendees(&mut self, id: BodyId, meets: &Meetings, subject: Key) {
@@ -116,14 +201,18 @@ impl<'s> World<'s> {
     }
 
     /// Deals with the oldest items that somebody present may act on; the others wait and take no slot. Everybody present who may
-    /// act on an item has read it then, and speaks.
-    fn handle_agenda(&mut self, body: BodyId, slots: u32) {
+    /// act on an item has read it then, and speaks. An item that came after `notified_by` waits, unless the members waive notice.
+    fn handle_agenda(&mut self, body: BodyId, slots: u32, notified_by: Option<Tick>, waives_notice: bool) {
         let World { agendas, states, proposals, reading_queue, finished_reads, events, rng: dice, parties, .. } = self;
         let minds = JudgementContext { scenario: self.scenario, dice, parties, proposals };
         let mut left = slots;
-        for slot in &agendas.body_items[body.idx()] {
+        for slot in &agendas.bodies[body.idx()].items {
             let state = &mut states[slot.idx()];
             let proposal = state.proposal;
+            let is_late = Some(state.stage_state.opened) > notified_by;
+            if is_late && !waives_notice {
+                continue;
+            }
             let mut spoke = 0;
             for party in &agendas.roster {
                 if left == 0 || !state.readers.has(*party, Flags::MAY_ACT) {
@@ -140,6 +229,7 @@ impl<'s> World<'s> {
                 left -= 1;
                 state.stage_state.tabled = true;
                 state.stage_state.touched = true;
+                events.extend(is_late.then_some(Event::NoticeWaived(body, proposal)));
                 events.push(Event::Tabled(body, proposal, spoke));
             }
         }

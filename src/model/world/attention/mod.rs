@@ -10,4 +10,5 @@ pub(super) mod reading;
 pub(super) mod reading_queue;
 #[cfg(test)]
 pub(super) mod reference_model;
+mod special_meetings;
 pub(super) mod vigilance;

@@ -1,4 +1,4 @@
-//! The admission queue: proposals that wait until their proposer may submit another. The wait counts as delay.
+//! The admission queue: proposals that wait until their proposer may submit another, or a window opens. The wait counts as delay.
 
 use crate::event::{Event, Outcome};
 use crate::reuse::reusable;
@@ -27,6 +27,11 @@ impl World<'_> {
             self.finalize_proposal(proposal, Outcome::Rejected);
         } else if !self.try_admit_proposal(proposal) {
             self.admission_queue.waiting.push(proposal);
+            self.events.extend(
+                self.next_window(self.kind_of(proposal))
+                    .filter(|_| !self.is_urgent(proposal))
+                    .map(|opens| Event::AwaitsWindow(proposal, opens)),
+            );
         }
     }
 
@@ -37,7 +42,7 @@ impl World<'_> {
         self.admission_queue.waiting = waiting;
     }
 
-    /// Whether a request of this party's would enter its route today.
+    /// Whether a party has room for another request today.
     pub(in crate::world) fn can_admit(&self, kind: KindId, party: PartyId) -> bool {
         let applicant = self.admission_queue.applicants.get(self.applicant_idx(kind, party)).copied().unwrap_or_default();
         self.scenario.kinds[kind.idx()].admission.has_room(applicant, self.now)
@@ -74,9 +79,17 @@ impl World<'_> {
         }
     }
 
+    /// Returns the tick on which a kind's next window opens; `None` if proposals can enter its route today.
+    fn next_window(&self, kind: KindId) -> Option<u32> {
+        let opens = self.scenario.kinds[kind.idx()].windows.as_ref()?.next(self.now.0.into());
+        Some(u32::try_from(opens).unwrap_or(u32::MAX)).filter(|opens| *opens > self.now.0)
+    }
+
     fn try_admit_proposal(&mut self, proposal: ProposalId) -> bool {
         let kind = self.kind_of(proposal);
-        if !self.can_admit(kind, self.proposals.proposer[proposal.idx()]) {
+        if !self.can_admit(kind, self.proposals.proposer[proposal.idx()])
+            || self.next_window(kind).is_some() && !self.is_urgent(proposal)
+        {
             return false;
         }
         if let Some(applicant) = self.applicant(proposal) {
@@ -90,7 +103,8 @@ impl World<'_> {
     /// A proposal begins the route that is in force this morning.
     pub(super) fn enter_route(&mut self, proposal: ProposalId) {
         self.proposals.version[proposal.idx()] = self.root.route_version(self.version, self.kind_of(proposal));
-        match route::begin(self.route_of(proposal), self.proposals.cost[proposal.idx()]) {
+        let first = route::begin(self.route_of(proposal), self.proposals.cost[proposal.idx()]);
+        match self.skip_stages(proposal, first) {
             Step::Enter(stage) => self.stage_queues.join(proposal, stage, self.now),
             _ => self.open_proposals.accept(proposal),
         }

@@ -62,6 +62,11 @@ impl PendingObjections {
         self.objections[first..].sort_unstable_by_key(|objection| (objection.objector, states[objection.slot.idx()].proposal));
     }
 
+    /// Returns whether an objection waits for a meeting of this body.
+    pub fn await_meeting_of(&self, body: BodyId) -> bool {
+        self.objections.iter().any(|objection| objection.due_at == Tick::NEVER && objection.judging_body == body)
+    }
+
     /// Nobody will rule on objections in a stage that has ended.
     pub fn dismiss(&mut self, slot: Slot) {
         self.objections.retain(|objection| objection.slot != slot);
@@ -128,7 +133,7 @@ impl World<'_> {
             Judge::OtherMembers => self.seats.row(row).body.expect("objections come from a body"),
             Judge::Body(body) => body,
         };
-        let at_meeting = stage.judging.is_none() && self.scenario.bodies[judging_body.idx()].meets.is_some();
+        let at_meeting = stage.judging.is_none() && self.scenario.bodies[judging_body.idx()].meets_regularly();
         let due_at = if at_meeting { Tick::NEVER } else { self.now + stage.judging.unwrap_or(self.scenario.judging) };
         let state = &mut self.states[slot.idx()];
         state.readers.act[objector.idx()] = StageAction::Judged;

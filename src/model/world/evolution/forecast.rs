@@ -44,7 +44,11 @@ pub(super) fn is_same_way(routes: [&Route; 2], cost: Money) -> bool {
             let Stage { name, decider, mechanism, judge, at_meeting, recuses_proposer, recuses_beneficiaries, chair, .. } = stage;
             let Stage { at_a_time, one_per, lapses_after, judging, on_pass, on_block, on_lapse, .. } = stage;
             let people = (name, decider, mechanism, judge, at_meeting, recuses_proposer, recuses_beneficiaries, chair);
-            (people, (at_a_time, one_per, lapses_after, judging, on_pass, on_block, on_lapse, stage.guard.only_escalated))
+            (
+                people,
+                (at_a_time, one_per, lapses_after, judging, on_pass, on_block, on_lapse, stage.guard.only_escalated),
+                (stage.optional, stage.is_skipped_if_urgent, stage.chair_office),
+            )
         })
     });
     one.eq(other)
@@ -52,7 +56,7 @@ pub(super) fn is_same_way(routes: [&Route; 2], cost: Money) -> bool {
 
 /// Returns the stages that a proposal of this source and cost goes through if nobody stops it.
 fn way<'r>(rules: &'r Scenario, source: &Source, cost: Money) -> impl Iterator<Item = &'r Stage> + use<'r> {
-    rules.kinds[source.kind.idx()].route.iter().filter(move |stage| stage.guard.holds(cost))
+    rules.kinds[source.kind.idx()].route.iter().filter(move |stage| stage.guard.holds(cost) && stage.optional.is_none())
 }
 
 impl World<'_> {
@@ -101,7 +105,8 @@ impl World<'_> {
         let rules = versions.map(|version| self.root.version(version));
         let has_changed = |body: BodyId| {
             let [old, new] = rules.map(|rules| &rules.bodies[body.idx()]);
-            let [then, now] = [old, new].map(|body| body.meets.as_ref().map(|meets| (meets.every, meets.attendance)));
+            let [then, now] =
+                [old, new].map(|body| body.meets.as_ref().map(|meets| (meets.every, meets.attendance, &meets.convening)));
             old.groups != new.groups || then != now
         };
         !is_same_way(rules.map(|rules| &rules.kinds[source.kind.idx()].route), cost)
@@ -119,7 +124,7 @@ impl World<'_> {
             }
             let meets = body.and_then(|body| rules.bodies[body.idx()].meets.as_ref()).filter(|_| stage.at_meeting);
             let clock = stage.mechanism.clock().or(stage.mechanism.wakes()).unwrap_or_default();
-            days += meets.map_or(rules.clock.days(clock), |meets| rules.clock.days(meets.every) / 2.0);
+            days += meets.map_or(rules.clock.days(clock), |meets| meets.mean_wait_days(rules.clock));
             let Some(body) = body.filter(|_| stage.mechanism.asks() != Asks::Nothing) else { continue };
             let (n_seats, reach) = self.seats_and_reach(rules, (stage, body), row);
             let needed = self.n_to_stop(rules, (stage, body), (n_seats, reach), groups);

@@ -36,6 +36,8 @@ impl World<'_> {
     pub(super) fn restart_stranded(&mut self, before: &Scenario) {
         let rules = self.scenario;
         let has_stopped = |body: BodyId| before.bodies[body.idx()].meets.is_some() && rules.bodies[body.idx()].meets.is_none();
+        let is_irregular =
+            |body: BodyId| before.bodies[body.idx()].meets_regularly() && !rules.bodies[body.idx()].meets_regularly();
         self.restart_proposals(|world, proposal| {
             let is_stranded = |stage: &Stage| {
                 let body = stage.decider.body(world.source_of(proposal).own_body);
@@ -44,7 +46,7 @@ impl World<'_> {
                     Judge::OtherMembers => body,
                     Judge::Body(judges) => Some(judges),
                 };
-                stage.at_meeting && body.is_some_and(has_stopped) || stage.judging.is_none() && judges.is_some_and(has_stopped)
+                stage.at_meeting && body.is_some_and(has_stopped) || stage.judging.is_none() && judges.is_some_and(is_irregular)
             };
             world.route_of(proposal).iter().any(is_stranded)
         });

@@ -15,6 +15,8 @@ struct Office {
     /// When the current term ends; `None` before the first, and after a recall.
     term_ends: Option<Tick>,
     next_election: Tick,
+    /// Meetings in a row that the holder has missed, where that can cost the seat.
+    n_missed: u32,
 }
 
 /// The elected seats of every body, and what their candidates have served.
@@ -55,7 +57,7 @@ impl ElectedSeats {
 impl Office {
     /// The seat is empty from today on.
     fn vacate(&mut self, elected: &Election, now: Tick) {
-        self.holder = None;
+        (self.holder, self.n_missed) = (None, 0);
         self.next_election = self.next_election.min(elected.by_election.map_or(Tick::NEVER, |delay| now + delay));
     }
 }
@@ -71,7 +73,49 @@ impl<'s> World<'s> {
         let body = BodyId::at(offices.iter().position(|offices| offices.iter().any(|office| office.next_election <= *now))?);
         let staying = offices[body.idx()].iter().filter(|office| office.next_election > *now).filter_map(|office| office.holder);
         staying.filter_map(|party| seats.seat_of(body, party)).for_each(|seat| is_barred[body.idx()][seat as usize] = true);
+        self.bar_holders_of_too_many_seats(body);
         Some(body)
+    }
+
+    /// Whoever has as many other seats as a limit allows does not stand today. A seat that is also filled today does not count.
+    fn bar_holders_of_too_many_seats(&mut self, body: BodyId) {
+        let World { elected_seats: ElectedSeats { offices, is_barred, .. }, seats, now, .. } = self;
+        let limits = self.scenario.bodies.iter().filter_map(|rules| rules.eligibility.incompatible.as_ref());
+        for limit in limits.filter(|limit| limit.with.contains(&body)) {
+            let staying = limit.with.iter().flat_map(|other| &offices[other.idx()]).filter(|office| office.next_election > *now);
+            let holders = staying.filter_map(|office| office.holder);
+            let is_full =
+                |party: &PartyId| holders.clone().filter(|holder| holder == party).count() >= limit.seats_at_most as usize;
+            let full = holders.clone().filter(is_full).filter_map(|party| seats.seat_of(body, party));
+            full.for_each(|seat| is_barred[body.idx()][seat as usize] = true);
+        }
+    }
+
+    /// Returns the body that fills today's open seats of another instead of its electors; `None` in a regular election.
+    pub(in crate::world) fn co_opting_body(&self, body: BodyId) -> Option<BodyId> {
+        let by = self.scenario.bodies[body.idx()].elected?.co_opted_by?;
+        let is_mid_term =
+            self.elected_seats.offices[body.idx()].iter().all(|office| office.term_ends.is_some_and(|end| end > self.now));
+        (is_mid_term && self.seats.members(by).any(|party| self.parties.active[party.idx()])).then_some(by)
+    }
+
+    /// Returns whether a party is active in a body, and holds a seat in another where that is required.
+    pub(super) fn is_eligible(&self, party: PartyId, body: BodyId) -> bool {
+        let among = &self.scenario.bodies[body.idx()].eligibility.among;
+        !self.is_inactive(party, body) && (among.is_empty() || among.iter().any(|other| self.holds_office(party, *other)))
+    }
+
+    /// The elected seats of those who no longer hold the seat that qualified them fall vacant.
+    pub(super) fn vacate_ineligible(&mut self, body: BodyId) {
+        let Some(elected) = &self.scenario.bodies[body.idx()].elected else { return };
+        for at in 0..self.elected_seats.offices[body.idx()].len() {
+            let Office { holder, next_election, .. } = self.elected_seats.offices[body.idx()][at];
+            let holder = holder.filter(|party| self.parties.active[party.idx()] && next_election > self.now);
+            if let Some(party) = holder.filter(|party| !self.is_eligible(*party, body)) {
+                self.elected_seats.offices[body.idx()][at].vacate(elected, self.now);
+                self.events.push(Event::Disqualified(party, body));
+            }
+        }
     }
 
     /// Returns the number of a body's seats that are filled today.
@@ -84,6 +128,7 @@ impl<'s> World<'s> {
         let served = self.elected_seats.consecutive_terms[body.idx()][seat];
         let is_ex_officio = self.scenario.bodies[body.idx()].ex_officio.contains(&self.parties.group[party.idx()]);
         let is_barred = self.elected_seats.is_barred[body.idx()][seat] || is_ex_officio;
+        let is_barred = is_barred || !self.is_eligible(party, body);
         let is_barred = is_barred || self.cases.is_suspended(party) || self.removals.is_removed(party, body);
         self.parties.active[party.idx()] && !is_barred && self.is_seat_granted(party, body, self.now) && elected.may_stand(served)
     }
@@ -96,7 +141,7 @@ impl<'s> World<'s> {
         let is_member = self.parties.active[party.idx()]
             && self.is_seat_granted(party, body, self.now)
             && self.seats.seat_of(body, party).is_some();
-        is_member && is_chosen && !self.removals.is_removed(party, body)
+        is_member && is_chosen && !self.removals.is_removed(party, body) && self.is_eligible(party, body)
     }
 
     /// The lots that break ties in today's election of a body.
@@ -110,6 +155,8 @@ impl<'s> World<'s> {
     pub(crate) fn seat_winners(&mut self, body: BodyId, votes: &[u64]) {
         let elected = self.scenario.bodies[body.idx()].elected.as_ref().expect("only elected bodies elect");
         let (lot, n_open, now) = (self.election_lots(body), self.n_open_offices(body), self.now);
+        let next_regular = self.elected_seats.offices[body.idx()].iter().filter_map(|office| office.term_ends).min();
+        let co_opted_until = self.co_opting_body(body).and(next_regular);
         // A body whose members or electors have not come yet holds its first election when they have.
         let is_premature = self.evolves && (self.is_deserted(body) || self.is_deserted(elected.by));
         let World {
@@ -135,7 +182,8 @@ impl<'s> World<'s> {
                 winner.into_iter().for_each(|seat| served[seat] += 1);
             }
             let holder = winner.map(|seat| seats.chair(body, seat));
-            *office = Office { holder, term_ends: Some(term_ends), next_election: term_ends };
+            *office =
+                Office { holder, term_ends: Some(term_ends), next_election: co_opted_until.unwrap_or(term_ends), n_missed: 0 };
             match holder {
                 Some(party) => events.push(Event::Elected(party, body)),
                 None => office.vacate(elected, now),
@@ -181,6 +229,30 @@ impl<'s> World<'s> {
         }
         let ex_officio = rules.ex_officio.iter().flat_map(|group| self.scenario.groups[group.idx()].parties());
         ex_officio.for_each(|p| seats.set_held(body, PartyId::at(p), true));
+    }
+
+    /// Notes which elected members are missing from the meeting under way. One who is suspended is excused.
+    pub(in crate::world) fn count_absences(&mut self, body: BodyId) {
+        for office in &mut self.elected_seats.offices[body.idx()] {
+            let is_missing = |party: PartyId| !self.agendas.present().contains(&party) && !self.cases.is_suspended(party);
+            office.n_missed = if office.holder.is_some_and(is_missing) { office.n_missed + 1 } else { 0 };
+        }
+    }
+
+    /// The morning: elected members who have missed too many meetings in a row lose their seats.
+    pub(crate) fn vacate_absentees_seats(&mut self) {
+        for (at, rules) in self.scenario.bodies.iter().enumerate() {
+            let limit = rules.meets.as_ref().and_then(|meets| meets.convening.seat_lost_after);
+            let (Some(limit), Some(elected), body) = (limit, &rules.elected, BodyId::at(at)) else { continue };
+            for place in 0..self.elected_seats.offices[at].len() {
+                let office = &mut self.elected_seats.offices[at][place];
+                let Some(party) = office.holder.filter(|_| office.n_missed >= limit) else { continue };
+                office.vacate(elected, self.now);
+                self.events.push(Event::SeatForfeited(party, body));
+                self.withdraw_from_open_stages(party, |state| state.audience == Some(body));
+                self.update_seats(self.now);
+            }
+        }
     }
 
     /// Members have come, or been given seats: first elections that found nobody are tried again today.

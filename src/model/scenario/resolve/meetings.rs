@@ -1,0 +1,152 @@
+//! Resolves meetings, submission windows and the calendar that they follow.
+
+use super::Resolver;
+use crate::scenario::calendar::{Calendar, Dates, MONTHS, month_named, parse_date};
+use crate::scenario::error_messages::nearest_or_all;
+use crate::scenario::file::meetings::{MeetsFile, ReconveneFile, SpecialFile, WindowsFile};
+use crate::scenario::meetings::{Convening, Meetings, Reconvening, Schedule, SpecialMeetings};
+use folkmoot_base::units::Ticks;
+
+/// The day of the month on which a body meets unless the file says otherwise.
+const DEFAULT_DAY: u32 = 15;
+
+impl Resolver<'_, '_> {
+    pub(super) fn check_start_date(&mut self) {
+        if let Some(text) = self.file.starts_on.as_ref().filter(|text| parse_date(text).is_none()) {
+            let hint = "write `starts_on = \"1 April\"`, without a year: every year has 365 days";
+            self.error_hint("starts_on", format!("expected a day and a month, found `{text}`"), hint);
+        }
+    }
+
+    pub(super) fn resolve_meetings(&mut self, path: &str, meets: Option<&MeetsFile>, is_elected: bool) -> Option<Meetings> {
+        let meets = meets?;
+        self.check_positive(&format!("{path}.slots"), "slot", meets.slots, "omit `slots` for meetings without a limit");
+        self.check_positive(&format!("{path}.seat_lost_after"), "meeting", meets.seat_lost_after, "omit the key for no limit");
+        if meets.seat_lost_after.is_some() && !is_elected {
+            let hint = "remove the key, or say how the body is `elected`";
+            self.error_hint(&format!("{path}.seat_lost_after"), "only an elected seat can be lost by absence", hint);
+        }
+        let notice = meets.notice.map_or(Ticks(0), |notice| self.durations.ticks(&format!("{path}.notice"), notice));
+        let special = meets.special.as_ref().map(|special| self.resolve_special(path, special, meets, notice));
+        if meets.waivable && notice == Ticks(0) && special.as_ref().is_none_or(|special| special.notice == Ticks(0)) {
+            self.warn(&format!("{path}.waivable"), "this key has no effect: there is no notice to waive", "add a `notice`");
+        }
+        let schedule = self.resolve_schedule(path, meets);
+        let every = match (&schedule, meets.every) {
+            (_, Some(every)) => self.positive_ticks(&format!("{path}.every"), every),
+            (Schedule::Calendar(dates), None) => dates.mean_interval(),
+            (_, None) => special.as_ref().map_or(notice, |special| special.notice) + Ticks(1),
+        };
+        let reconvene = meets.reconvene.as_ref().map(|reconvene| self.resolve_reconvening(path, reconvene, meets));
+        let MeetsFile { attendance, slots, quorum, waivable, seat_lost_after, .. } = *meets;
+        let convening = Convening { schedule, notice, is_notice_waivable: waivable, special, reconvene, seat_lost_after };
+        Some(Meetings { every, attendance, slots, quorum, convening })
+    }
+
+    pub(super) fn resolve_windows(&mut self, path: &str, windows: &WindowsFile) -> Dates {
+        if let Some(lasts) = windows.lasts {
+            self.check_nonzero_duration(&format!("{path}.lasts"), lasts);
+        }
+        Dates::windows(self.calendar(), self.resolve_months(path, &windows.months), windows.lasts.map(|lasts| lasts.0))
+    }
+
+    fn resolve_schedule(&mut self, path: &str, meets: &MeetsFile) -> Schedule {
+        match meets.day {
+            Some(_) if meets.months.is_none() => {
+                let hint = "write `months = [\"May\"]` in place of `every`, or remove `day`";
+                self.error_hint(&format!("{path}.day"), "expected `months` beside `day`, found none", hint);
+            }
+            Some(day) if !(1..=31).contains(&day) => {
+                let message = format!("expected a day of the month from 1 to 31, found {day}");
+                self.error_hint(&format!("{path}.day"), message, "31 is the last day of any month");
+            }
+            _ => {}
+        }
+        match (meets.every, &meets.months) {
+            (Some(_), None) => Schedule::Periodic,
+            (Some(_), Some(_)) => {
+                self.error_hint(&format!("{path}.months"), "expected `every` or `months`, found both", "remove one of them");
+                Schedule::Periodic
+            }
+            (None, Some(months)) => {
+                let months = self.resolve_months(path, months);
+                Schedule::Calendar(Dates::days(self.calendar(), months, meets.day.unwrap_or(DEFAULT_DAY)))
+            }
+            (None, None) => {
+                if meets.special.is_none() && self.is_fully_parsed {
+                    let hint = "add `every = \"30 days\"`, `months = [\"May\"]`, or `special = {}` for meetings on demand";
+                    self.error_hint(path, "expected `every`, `months` or `special`, found none", hint);
+                }
+                Schedule::OnDemand
+            }
+        }
+    }
+
+    fn resolve_special(&mut self, path: &str, special: &SpecialFile, meets: &MeetsFile, notice: Ticks) -> SpecialMeetings {
+        let path = format!("{path}.special");
+        let anybody = "write `special = {}` for a meeting whenever a proposal waits";
+        self.check_positive(&format!("{path}.members"), "member", special.members, anybody);
+        if special.unless_within.is_some() && meets.every.is_none() && meets.months.is_none() {
+            let hint = "remove the key, or add `every` or `months`";
+            self.error_hint(&format!("{path}.unless_within"), "there are no regular meetings to wait for", hint);
+        }
+        let mut ticks = |key: &str, length| self.durations.ticks(&format!("{path}.{key}"), length);
+        SpecialMeetings {
+            share: special.share,
+            members: special.members,
+            notice: special.notice.map_or(notice, |notice| ticks("notice", notice)),
+            unless_within: special.unless_within.map_or(Ticks(0), |within| ticks("unless_within", within)),
+            bodies: special.bodies.iter().map(|name| self.body_id(&format!("{path}.bodies"), name)).collect(),
+        }
+    }
+
+    fn resolve_reconvening(&mut self, path: &str, reconvene: &ReconveneFile, meets: &MeetsFile) -> Reconvening {
+        let path = format!("{path}.reconvene");
+        match (meets.quorum, reconvene.quorum) {
+            (None, _) if self.is_fully_parsed => {
+                self.error_hint(
+                    &path,
+                    "a meeting without a `quorum` is never reconvened",
+                    "add a `quorum`, or remove `reconvene`",
+                );
+            }
+            (Some(first), Some(second)) if second.value() > first.value() => {
+                let message = format!("a reconvened meeting needs {second}, more than the {first} that the first attempt missed");
+                self.warn(&format!("{path}.quorum"), message, "lower it, or omit it for the same quorum");
+            }
+            _ => {}
+        }
+        Reconvening {
+            after: self.positive_ticks(&format!("{path}.after"), reconvene.after),
+            quorum: reconvene.quorum.or(meets.quorum),
+        }
+    }
+
+    /// Returns the months in the order of the year; January if the list is wrong.
+    fn resolve_months(&mut self, path: &str, names: &[String]) -> Vec<usize> {
+        let (path, mut months) = (format!("{path}.months"), Vec::new());
+        if names.is_empty() {
+            self.error_hint(&path, "expected at least one month, found none", "for example `months = [\"May\"]`");
+        }
+        for (at, name) in names.iter().enumerate() {
+            let path = format!("{path}.{at}");
+            match month_named(name) {
+                Some(month) if months.contains(&month) => {
+                    self.error_hint(&path, format!("`{name}` is listed twice"), "remove one")
+                }
+                Some(month) => months.push(month),
+                None => {
+                    let hint = nearest_or_all(name, &MONTHS.map(|(month, _)| month)).unwrap_or_default();
+                    self.error_hint(&path, format!("expected the name of a month, found `{name}`"), hint);
+                }
+            }
+        }
+        months.sort_unstable();
+        if months.is_empty() { vec![0] } else { months }
+    }
+
+    fn calendar(&self) -> Calendar {
+        let first_day = self.file.starts_on.as_deref().and_then(parse_date).unwrap_or_default();
+        Calendar { first_day, tick_ms: self.file.tick.0.max(1) }
+    }
+}

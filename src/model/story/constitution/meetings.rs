@@ -1,0 +1,82 @@
+//! Describes when a body meets and when proposals are accepted.
+
+use super::TextRenderer;
+use crate::scenario::{Dates, Meetings, Reconvening, Schedule, SpecialMeetings};
+use crate::story::words::{joined, list};
+use folkmoot_base::text::{Prose, at_least, count, counted, exact_part};
+use folkmoot_base::units::Ticks;
+
+impl TextRenderer<'_> {
+    /// * `who`: those who may attend.
+    pub(super) fn meetings_clause(&self, meets: &Meetings, who: &str) -> Prose {
+        let rules = &meets.convening;
+        let held = match &rules.schedule {
+            Schedule::Periodic => format!("a meeting is held every {}", self.fmt_time(meets.every)),
+            Schedule::Calendar(dates) => format!("a meeting is held each year on {}{}", list(&dates.last_dates()), start(dates)),
+            Schedule::OnDemand => "a meeting is held only when one is called".to_owned(),
+        };
+        let quorum = |share| format!("it can decide only if {} of {who} are present", at_least(share, exact_part));
+        let slots = |slots| format!("it takes up at most {}, the oldest first", counted(slots, "item"));
+        let notice = format!("a proposal needs notice of {}", self.fmt_time(rules.notice));
+        let forfeit = |n| {
+            format!(
+                "an elected member who misses {} loses the seat",
+                if n == 1 { "a meeting".to_owned() } else { format!("{} meetings in a row", count(n)) }
+            )
+        };
+        let waiver = if rules.special.is_some() { "are present, or all ask for the meeting" } else { "are present" };
+        Prose::of(held)
+            .and(meets.quorum.map_or_else(|| "it has no quorum".to_owned(), quorum))
+            .and_any(meets.quorum.map(|_| self.without_quorum(meets)))
+            .and_any(meets.slots.map(slots))
+            .and_if(rules.notice > Ticks(0) && meets.are_regular(), notice)
+            .and_any(rules.special.as_ref().map(|special| self.special_meetings(special, who)))
+            .and_if(rules.is_notice_waivable, format!("notice is waived if all of {who} {waiver}"))
+            .and_any(rules.seat_lost_after.map(forfeit))
+    }
+
+    fn without_quorum(&self, meets: &Meetings) -> String {
+        let Some(Reconvening { after, quorum }) = meets.convening.reconvene else {
+            return "otherwise its proposals wait for the next meeting".to_owned();
+        };
+        let needs = match quorum.filter(|quorum| quorum.num > 0) {
+            None => "and those who come then decide".to_owned(),
+            same if same == meets.quorum => "with the same quorum".to_owned(),
+            Some(share) => format!("when {} must be present", at_least(share, exact_part)),
+        };
+        format!("otherwise it is reconvened once, after {}, {needs}", self.fmt_time(after))
+    }
+
+    fn special_meetings(&self, special: &SpecialMeetings, who: &str) -> String {
+        let share = special.share.map(|share| format!("{} of {who}", at_least(share, exact_part)));
+        let number = special.members.map(|n| format!("any {} of {who}", count(n)));
+        let bodies = special.bodies.iter().map(|body| format!("a majority of {}", self.the_body(*body)));
+        let callers: Vec<String> = share.into_iter().chain(number).chain(bodies).collect();
+        let called = match callers.is_empty() {
+            true => "a special meeting is called for any proposal that waits".to_owned(),
+            false => format!("{} can call a special meeting for a proposal that they support", joined(&callers, "or")),
+        };
+        let notice = match special.notice {
+            Ticks(0) => "without notice".to_owned(),
+            notice => format!("with notice of {}", self.fmt_time(notice)),
+        };
+        match special.unless_within {
+            Ticks(0) => format!("{called}, {notice}"),
+            within => format!("{called}, {notice}, unless a regular meeting can take it up within {}", self.fmt_time(within)),
+        }
+    }
+}
+
+/// Says when proposals can enter their route.
+pub(super) fn windows_clause(windows: &Dates) -> String {
+    let span = |(month, last): (String, String)| format!("from 1 {month} to {last}");
+    let when = match windows.are_whole_months() {
+        true => format!("in {}", list(&windows.month_names())),
+        false => list(&windows.month_names().into_iter().zip(windows.last_dates()).map(span).collect::<Vec<_>>()),
+    };
+    format!("proposals are accepted for consideration only {when}{}, and wait at other times", start(windows))
+}
+
+fn start(dates: &Dates) -> String {
+    format!(" (a run starts on {})", dates.calendar.first_date())
+}
