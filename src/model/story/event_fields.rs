@@ -52,22 +52,9 @@ fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static st
             let stage = names.stage(world, p, stage);
             vec![("stage", json!(stage.name)), ("body", json!(names.decider(world, p, stage).map(|body| &body.name)))]
         }
-        Event::Met(body, present, quorate) => {
-            vec![("body", json!(names.body(body))), ("present", json!(present)), ("quorate", json!(quorate))]
-        }
-        Event::MeetingCalled(body, _, by, n, on) => {
-            let called_by = (n > 0).then(|| names.body(by));
-            vec![
-                ("body", json!(names.body(body))),
-                ("called_by", json!(called_by)),
-                ("callers", json!(n)),
-                ("for_tick", json!(on)),
-            ]
-        }
-        Event::Adjourned(body, on) => vec![("body", json!(names.body(body))), ("for_tick", json!(on))],
+        Event::Met(..) | Event::MeetingCalled(..) | Event::Adjourned(..) | Event::Tabled(..) => meeting_fields(names, event),
         Event::NoticeWaived(body, _) | Event::SeatForfeited(_, body) => vec![("body", json!(names.body(body)))],
         Event::AwaitsWindow(_, on) => vec![("for_tick", json!(on))],
-        Event::Tabled(body, _, n) => vec![("body", json!(names.body(body))), ("with_a_say", json!(n))],
         Event::Voted(_, _, choice) => vec![("choice", json!(choice))],
         Event::Marked(_, _, mark) => vec![ballot_mark_field(mark)],
         Event::Objected(_, _, ground) => vec![("ground", json!(ground))],
@@ -116,6 +103,26 @@ fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static st
         }
         Event::Protest(state) => vec![("state", json!(words::protest(state)))],
         _ => Vec::from_iter(only_amount(event).map(|amount| ("money", money(amount)))),
+    }
+}
+
+fn meeting_fields(names: &Names, event: &Event) -> Vec<(&'static str, Value)> {
+    match *event {
+        Event::Met(body, present, quorate) => {
+            vec![("body", json!(names.body(body))), ("present", json!(present)), ("quorate", json!(quorate))]
+        }
+        Event::MeetingCalled(body, _, by, n, on) => {
+            let called_by = (n > 0).then(|| names.body(by));
+            vec![
+                ("body", json!(names.body(body))),
+                ("called_by", json!(called_by)),
+                ("callers", json!(n)),
+                ("for_tick", json!(on)),
+            ]
+        }
+        Event::Adjourned(body, on) => vec![("body", json!(names.body(body))), ("for_tick", json!(on))],
+        Event::Tabled(body, _, n) => vec![("body", json!(names.body(body))), ("with_a_say", json!(n))],
+        _ => Vec::new(),
     }
 }
 
