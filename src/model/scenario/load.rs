@@ -40,6 +40,8 @@ pub fn parse(
     let is_off =
         |path: &str| file.changes.0.iter().any(|(name, change)| change.never && path.strip_prefix("changes.") == Some(name));
     file.without.retain(|path| (document.says(path) || !was_there(path)) && !is_off(path));
+    // Likewise, the display name of a stage goes with the stage.
+    file.names.retain(|name, _| has_part(&document, name) || !before.as_ref().is_some_and(|before| has_part(before, name)));
     let complete = !problems.iter().any(|problem| problem.severity == Severity::Error);
     resolve::fill(&mut file);
     let name = Path::new(shown).file_stem().map_or_else(String::new, |stem| stem.to_string_lossy().into_owned());
@@ -63,6 +65,14 @@ pub fn parse(
     }
     scenario.resolved = write::write(file);
     Ok((scenario, warnings))
+}
+
+/// Whether a document has a group, body, cell, stream, kind of decision, change or stage of this name.
+fn has_part(document: &Document, name: &str) -> bool {
+    let is_entry = |section: &&str| document.names(section).iter().any(|entry| entry == name);
+    let is_stage = |kind: &String| document.says(&format!("decisions.\"{kind}\".route.\"{name}\""));
+    ["people", "bodies", "cells", "proposals", "decisions", "changes"].iter().any(is_entry)
+        || document.names("decisions").iter().any(is_stage)
 }
 
 /// A scenario that has been read once, to be given one adversary after another: reading takes as long as a run.
