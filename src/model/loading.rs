@@ -54,7 +54,12 @@ impl Scenario {
         load::load(path, sets, &TABLES)
     }
 
-    /// The same with every number that it has, and which of them its author wrote.
+    /// Reads a scenario from a text like [`Scenario::parse_with`], but of any size like [`Scenario::load_of_any_size`].
+    pub fn parse_of_any_size(name: &str, text: &str, sets: &[(String, String)]) -> Result<(Scenario, Vec<Problem>), Problems> {
+        load::parse(name, text, None, sets, &TABLES)
+    }
+
+    /// Reads a file like [`Scenario::load_of_any_size`], with every number that it has, and which of them its author wrote.
     pub fn load_with_parameters(path: &Path, sets: &[(String, String)]) -> Result<(Scenario, Vec<Parameter>), Problems> {
         let scenario = Scenario::load_of_any_size(path, sets)?;
         let parameters = scenario.parameters(path, sets)?;

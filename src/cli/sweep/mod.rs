@@ -75,6 +75,9 @@ or lists), a range { from = 1, to = 5, step = 2 } or a distribution { uniform = 
 range or of a uniform distribution may name an axis above it in the same table, by its path or the end of
 its path: { from = 1, to = \"partners.count\", step = 1 }, { uniform = [0.1, \"core.context\"] }.
 
+`scenario = [\"a.toml\", \"b.toml\"]` compares rule sets: the files become the values of the lever `scenario`,
+labelled by their titles. `set = { adversary = \"none\" }` changes every scenario, as --set does in `run`.
+
 Each of the two tables has a design: \"grid\" (the default), \"zip\", { table = \"points.csv\" }, or a sample:
 { random = { samples = 64 } }, likewise latin_hypercube, sobol and saltelli, or { morris = { walks = 10 } }.
 Every setting of the levers is run in every world, with common random numbers for each replicate.

@@ -52,7 +52,10 @@ fn resolve_baseline(experiment: &Experiment, points: &[Point]) -> Result<Vec<(us
     let told = |message: &str, hint: &str| -> Problem { wrong(&first.1, message.to_owned()).hint(hint) };
     match settings.len() {
         1 => Ok(parts),
-        0 => Err(told("no setting that is run has these values", "use values that the levers list").into()),
+        0 => {
+            let titles = if experiment.levers.lists_scenarios { "; a scenario is named by its title" } else { "" };
+            Err(told("no setting that is run has these values", &format!("use values that the levers list{titles}")).into())
+        }
         n => Err(told(&format!("{n} settings have these values"), "name every lever").into()),
     }
 }

@@ -3,7 +3,7 @@
 use super::axis::Domain;
 use super::file::{Experiment, Instead};
 use super::value::{Notation, Value};
-use folkmoot_model::scenario::{Document, MOST_RUNS, Problem, Problems, report};
+use folkmoot_model::scenario::{Document, MOST_RUNS, Problem, Problems, Scenario, report};
 
 /// The seed of every point is that of its axis, or one for all.
 pub fn refuse_two_seeds(experiment: &Experiment, instead: Instead) -> Result<(), Problems> {
@@ -13,6 +13,38 @@ pub fn refuse_two_seeds(experiment: &Experiment, instead: Instead) -> Result<(),
     let other = if instead.seed.is_some() { "by `--seed`" } else { "by `seed` at the top of the experiment" };
     let message = format!("the seed is set twice: by this axis and {other}");
     Err(experiment.document.problem(Some(axis.span.clone()), message).hint("remove one of the two").into())
+}
+
+/// Refuses a list whose scenarios differ in seed or horizon, and returns warnings on differing currencies. A difference between
+/// rule sets would otherwise include one between random numbers, or between lengths of time.
+pub fn check_comparable(experiment: &Experiment, scenarios: &[Scenario]) -> Result<Vec<Problem>, Problems> {
+    type Shown = fn(&Scenario) -> String;
+    let keys: [(&str, Shown, &str); 3] = [
+        (
+            "seed",
+            |scenario| scenario.seed.to_string(),
+            "write `seed` at the top of the experiment, so that all share their random numbers",
+        ),
+        (
+            "horizon",
+            |scenario| format!("{} days", scenario.clock.days(scenario.horizon)),
+            "give all the same, as in `set = { horizon = \"2 years\" }`",
+        ),
+        (
+            "currency",
+            |scenario| format!("`{}`", scenario.currency),
+            "amounts are not converted: compare shares and times, not sums of money",
+        ),
+    ];
+    let (mut errors, mut warnings, files) = (Vec::new(), Vec::new(), &experiment.scenarios);
+    for (key, shown, hint) in keys.into_iter().filter(|(key, ..)| experiment.axes().all(|axis| axis.path != *key)) {
+        let expected = shown(&scenarios[0]);
+        let Some((file, other)) = files.iter().zip(scenarios).find(|(_, other)| shown(other) != expected) else { continue };
+        let message = format!("expected the {key} of `{}`, {expected}, found {}", files[0].name(), shown(other));
+        let problem = experiment.document.problem(Some(file.span.clone()), message).hint(hint);
+        if key == "currency" { warnings.push(problem.warning()) } else { errors.push(problem) }
+    }
+    if errors.is_empty() { Ok(warnings) } else { Err(Problems(errors)) }
 }
 
 /// Refuses more runs than anybody can wait for, or read.
@@ -26,7 +58,8 @@ pub fn refuse_too_many_runs(document: &Document, points: usize, replicates: u64)
 
 /// Adds the problems of a point, once each, and put where the experiment says what is wrong.
 pub fn add_point_problems(problems: &mut Vec<Problem>, found: Problems, experiment: &Experiment, values: &[&Value]) {
-    for problem in found.0.into_iter().map(|problem| experiment.relocate_problem(problem)) {
+    let file = experiment.scenario_at(values);
+    for problem in found.0.into_iter().map(|problem| experiment.relocate_problem(problem, file)) {
         let edited = |path: &str| problem.text.starts_with(&format!("--set {path}="));
         let at = experiment.axes().zip(values).find(|(axis, _)| edited(&axis.path));
         let problem = match at {
@@ -38,7 +71,7 @@ pub fn add_point_problems(problems: &mut Vec<Problem>, found: Problems, experime
                     // A law gives another wrong number at every point.
                     continue;
                 }
-                let said = experiment.document.problem(Some(span), problem.message.clone());
+                let said = experiment.document.problem(Some(span), problem.message.clone() + &file.mention());
                 let hint = match axis.levels {
                     Domain::Drawn(_, Notation { whole: false, unit: Some(_) }) if !in_path => {
                         Some("add `whole = true` to the distribution: this key takes whole numbers".to_owned())

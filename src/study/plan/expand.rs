@@ -115,10 +115,7 @@ fn combine<'v>(paths: &[&str], levers: &'v [Vec<Value>], worlds: &'v [Vec<Value>
 }
 
 fn section_design_rows(document: &Document, section: &Section, seed: u64) -> Result<Vec<Vec<Value>>, Problems> {
-    if let Some(rows) = &section.rows {
-        return Ok(rows.clone());
-    }
-    section.design.settings(&section.axes, seed).map_err(|(message, hint)| {
+    section.settings(seed).map_err(|(message, hint)| {
         // The axis that it names, else the design.
         let named = section.axes.iter().find(|axis| message.contains(&format!("`{}`", axis.path))).map(|axis| axis.span.clone());
         let first = || section.axes.first().map(|axis| axis.span.clone());
@@ -141,12 +138,7 @@ fn parse_constraints(experiment: &Experiment) -> Result<Vec<Constraint>, Problem
 
 /// The scenario at a point under the seed of its world, and its id. Its text is let go: thousands of points have to fit into memory.
 fn load_point(experiment: &Experiment, values: &[&Value], seed: Option<u64>) -> Result<(Scenario, String), Problems> {
-    let axes = experiment.axes().map(|axis| axis.path.clone());
-    // What is taken out goes last: other axes may speak of its parts.
-    let mut edits: Vec<(String, String)> = axes.zip(values.iter().map(|value| value.text.clone())).collect();
-    edits.sort_by_key(|(_, text)| text.trim_matches('"') == NONE);
-    edits.extend(experiment.edits(seed));
-    let mut scenario = Scenario::load_of_any_size(&experiment.scenario, &edits)?;
+    let (mut scenario, _) = experiment.scenario_at(values).load(&experiment.edits(values, seed))?;
     let id = Identity::of(&std::mem::take(&mut scenario.resolved)).point;
     Ok((scenario, id))
 }

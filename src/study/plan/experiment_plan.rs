@@ -15,7 +15,7 @@ pub struct Plan {
     pub name: String,
     /// Its question.
     pub question: String,
-    /// The scenario without any axis.
+    /// The scenario without any axis; the first, where the experiment lists several.
     pub base: Scenario,
     /// Levers, then worlds.
     pub axes: Vec<AxisHead>,

@@ -12,19 +12,21 @@
 //! ```
 
 use super::axis::Axis;
+use super::fixed_values::{self, FixedValue};
 use super::replicates::Replicates;
+use super::scenario_files::{self, ScenarioFile};
 use super::section::{Section, read_section};
 use super::value::{Value, value};
 use folkmoot_model::input::read_toml;
 use folkmoot_model::scenario::{
-    Document, Length, Node, Problem, Problems, Seed, Severity, doubtful, entries, nearest_or_all, report, unreadable,
+    Document, Length, NONE, Node, Problem, Problems, Seed, Severity, doubtful, entries, nearest_or_all, report, unreadable,
 };
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 use std::collections::BTreeMap;
 use std::io::ErrorKind;
 use std::ops::Range;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use toml::Spanned;
 use toml::de::{DeTable, DeValue, ValueDeserializer};
 
@@ -38,7 +40,7 @@ pub struct TopLevelKeys {
     schema: Spanned<u32>,
     /// The question in the author's words.
     pub question: String,
-    scenario: Spanned<String>,
+    scenario: IgnoredAny,
     /// How often each point is run.
     #[serde(default)]
     pub replicates: Replicates,
@@ -57,6 +59,7 @@ pub struct TopLevelKeys {
     /// What people call an axis, by the end of its path.
     #[serde(default)]
     pub names: BTreeMap<Spanned<String>, String>,
+    set: Option<IgnoredAny>,
     baseline: Option<IgnoredAny>,
     levers: Option<IgnoredAny>,
     worlds: Option<IgnoredAny>,
@@ -79,8 +82,10 @@ pub struct Experiment<'t> {
     pub name: String,
     /// What it says at its top, or what stands in for that.
     pub top: TopLevelKeys,
-    /// The scenario's file.
-    pub scenario: PathBuf,
+    /// Its scenario, or those of its list; never empty.
+    pub scenarios: Vec<ScenarioFile>,
+    /// What it changes in every scenario.
+    pub fixed: Vec<FixedValue>,
     /// The setting of the levers that the others are compared with.
     pub baseline: BaselineEntries,
     /// What designers choose.
@@ -111,7 +116,7 @@ impl<'t> Experiment<'t> {
     /// Reads the text of the file at `path`, shown as `shown`.
     ///
     /// # Errors
-    /// Everything that is wrong with it, each with its place; nothing of the scenario is looked at.
+    /// Everything that is wrong with it, each with its place; of the scenarios, only the titles in a list are looked at.
     pub fn read(path: &Path, shown: &'t str, text: &'t str, instead: Instead) -> Result<Experiment<'t>, Problems> {
         let mut document = Document::parse(shown, text)?;
         let has = |key: &str| document.root.contains_key(key);
@@ -125,50 +130,60 @@ impl<'t> Experiment<'t> {
             let message = format!("expected schema {SCHEMA_VERSION}, found {}", top.schema.get_ref());
             return Err(document.problem(Some(top.schema.span()), message).hint("this version reads only that schema").into());
         }
-        let _ = (&top.baseline, &top.levers, &top.worlds);
+        let _ = (&top.scenario, &top.set, &top.baseline, &top.levers, &top.worlds);
         top.seed = instead.seed.map(Seed).or(top.seed);
         top.replicates = instead.replicates.map_or(top.replicates, Replicates::Fixed);
         let baseline = document.root.get("baseline").map(|node| read_baseline(&document, node)).transpose()?.unwrap_or_default();
         let folder = path.parent().unwrap_or(Path::new(""));
-        let levers = read_section(&mut document, "levers", folder)?;
+        let mut levers = read_section(&mut document, "levers", folder)?;
         let worlds = read_section(&mut document, "worlds", folder)?;
         if let Some(axis) = worlds.axes.iter().find(|world| levers.axes.iter().any(|lever| lever.path == world.path)) {
             let problem =
                 document.problem(Some(axis.span.clone()), format!("the path `{}` is both a lever and a world", axis.path));
             return Err(problem.hint("keep it under `[levers]` if you can choose it, and under `[worlds]` if you cannot").into());
         }
+        let fixed = fixed_values::read(&document, text)?;
+        let is_varied = |fixed: &&FixedValue| levers.axes.iter().chain(&worlds.axes).any(|axis| axis.path == fixed.path);
+        if let Some(fixed) = fixed.iter().find(is_varied) {
+            let problem = document.problem(Some(fixed.span.clone()), format!("the path `{}` is both set and varied", fixed.path));
+            return Err(problem.hint("remove one of the two").into());
+        }
+        let node = document.root.get(scenario_files::KEY).expect("the key is required");
+        let scenarios = scenario_files::read(&document, node, folder)?;
+        if let Some(axis) = scenario_files::lever(&scenarios, node.span()) {
+            levers.cross_with_scenarios(&document, axis)?;
+        }
         let name = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
-        Ok(Experiment { name, scenario: folder.join(top.scenario.get_ref()), top, baseline, levers, worlds, document })
+        Ok(Experiment { name, scenarios, fixed, top, baseline, levers, worlds, document })
     }
 
-    /// The text of the scenario.
-    ///
-    /// # Errors
-    /// When it cannot be read, at the place that names it.
-    pub fn source(&self) -> Result<String, Problems> {
-        read_toml(&self.scenario).map_err(|error| {
-            let (shown, problem) =
-                (self.scenario.display().to_string(), |what| self.document.problem(Some(self.top.scenario.span()), what));
-            if error.kind() == ErrorKind::NotFound {
-                let hint = "the path is relative to the experiment's folder; `folkmoot new partnership` writes a scenario";
-                return problem(format!("expected a scenario, found nothing at `{shown}`")).hint(hint).into();
-            }
-            let found = unreadable(&shown, &error);
-            Problem { hint: found.hint, ..problem(format!("{} at `{shown}`", found.message)) }.into()
-        })
+    /// Returns the scenario of the point with these values of all axes.
+    pub fn scenario_at(&self, values: &[&Value]) -> &ScenarioFile {
+        let span = values.first().and_then(|value| value.span.as_ref());
+        self.scenarios.iter().find(|file| Some(&file.span) == span).unwrap_or(&self.scenarios[0])
     }
 
-    /// What the experiment changes at every point; a world may have a seed of its own.
-    pub fn edits(&self, of_world: Option<u64>) -> Vec<(String, String)> {
+    /// Returns the edits of the point with these values of the axes, or without values those of every point. A world may have a
+    /// seed of its own.
+    pub fn edits(&self, values: &[&Value], of_world: Option<u64>) -> Vec<(String, String)> {
+        let fixed = self.fixed.iter().map(|fixed| (fixed.path.clone(), fixed.text.clone()));
+        let varied = self.axes().zip(values).map(|(axis, value)| (axis.path.clone(), value.text.clone()));
+        let mut edits: Vec<(String, String)> = fixed.chain(varied.skip(usize::from(self.levers.lists_scenarios))).collect();
+        // What is taken out goes last: other axes may speak of its parts.
+        edits.sort_by_key(|(_, text)| text.trim_matches('"') == NONE);
         let seed = of_world.or(self.top.seed.map(|seed| seed.0)).map(|seed| ("seed".to_owned(), seed_as_toml(seed)));
         let dates = self.top.report_every.as_ref().map(|every| (REPORT_EVERY_KEY.to_owned(), format!("\"{}\"", every.get_ref())));
-        seed.into_iter().chain(dates).collect()
+        edits.into_iter().chain(seed).chain(dates).collect()
     }
 
-    /// A problem of the scenario, put where the experiment says what is wrong.
-    pub fn relocate_problem(&self, problem: Problem) -> Problem {
-        match self.top.report_every.as_ref().filter(|_| problem.text.starts_with(&format!("--set {REPORT_EVERY_KEY}="))) {
-            Some(every) => Problem { hint: problem.hint, ..self.document.problem(Some(every.span()), problem.message) },
+    /// A problem of a scenario, put where the experiment says what is wrong.
+    pub fn relocate_problem(&self, problem: Problem, file: &ScenarioFile) -> Problem {
+        let dates = self.top.report_every.iter().map(|every| (REPORT_EVERY_KEY, every.span()));
+        let mut edits = dates.chain(self.fixed.iter().map(|fixed| (fixed.path.as_str(), fixed.span.clone())));
+        match edits.find(|(path, _)| problem.text.starts_with(&format!("--set {path}="))) {
+            Some((_, span)) => {
+                Problem { hint: problem.hint, ..self.document.problem(Some(span), problem.message + &file.mention()) }
+            }
             None => problem,
         }
     }

@@ -1,7 +1,7 @@
 //! Loads a plan from an experiment file: names its axes, chooses its columns and hashes it.
 
 use super::analysis;
-use super::errors::refuse_two_seeds;
+use super::errors::{check_comparable, refuse_two_seeds};
 use super::experiment_plan::Plan;
 use super::file::{self, Experiment, Instead, unknown_metric_problem};
 use super::point::AxisHead;
@@ -9,7 +9,7 @@ use super::replicates::Replicates;
 use super::{Role, called, named, short, stored_inputs};
 use crate::runs::sha256;
 use folkmoot_model::metrics::Columns;
-use folkmoot_model::scenario::{Problems, Scenario};
+use folkmoot_model::scenario::{Problem, Problems, Scenario, Severity, report};
 use std::collections::BTreeMap;
 use std::path::Path;
 
@@ -26,19 +26,18 @@ impl Plan {
         let shown = path.display().to_string();
         let experiment = Experiment::read(path, &shown, &text, instead)?;
         refuse_two_seeds(&experiment, instead)?;
-        let source = experiment.source()?;
-        let base = Scenario::load_of_any_size_with_warnings(&experiment.scenario, &experiment.edits(None));
-        let place = |found: Problems| Problems(found.0.into_iter().map(|problem| experiment.relocate_problem(problem)).collect());
-        let (base, warnings) = base.map_err(place)?;
-        // A drafting error of the scenario may be one that the axes replace; what concerns reading it holds at every point.
-        let warnings = warnings.into_iter().filter(|warning| warning.flaw.is_none());
+        let texts = experiment.scenarios.iter().map(|file| file.text(&experiment.document));
+        let texts: Vec<String> = texts.collect::<Result<_, _>>()?;
+        let (mut scenarios, warnings) = load_scenarios(&experiment)?;
+        let copies = stored_inputs::portable_copies(&text, &texts, &scenarios, &experiment);
+        let base = scenarios.swap_remove(0);
         let mut plan = Plan {
             name: experiment.name.clone(),
             question: experiment.top.question.clone(),
             axes: axis_headers(&experiment, &base)?,
             warnings: experiment.warnings().into_iter().chain(warnings).collect(),
             lists_worlds: !experiment.worlds.design.samples(),
-            copies: stored_inputs::portable_copies(&text, &source, &base, &experiment),
+            copies,
             ..Plan::without_points(base, experiment.top.replicates.clone())
         };
         plan.expand_points(&experiment)?;
@@ -98,6 +97,29 @@ impl Plan {
         let parts: Vec<&str> = axes.chain(points).chain([until.as_str()]).chain(dated).collect();
         sha256(parts.join("\n").as_bytes())
     }
+}
+
+/// Loads each scenario without any axis, and returns the warnings on all of them.
+fn load_scenarios(experiment: &Experiment) -> Result<(Vec<Scenario>, Vec<Problem>), Problems> {
+    let (mut scenarios, mut warnings, mut errors) = (Vec::new(), Vec::new(), Vec::new());
+    for file in &experiment.scenarios {
+        match file.load(&experiment.edits(&[], None)) {
+            Ok((scenario, found)) => {
+                scenarios.push(scenario);
+                // A drafting error of the scenario may be one that the axes replace; what concerns reading it holds at every point.
+                warnings.extend(found.into_iter().filter(|warning| warning.flaw.is_none()));
+            }
+            Err(found) => errors.extend(found.0.into_iter().map(|problem| experiment.relocate_problem(problem, file))),
+        }
+        if report::is_full(&errors, Severity::Error) {
+            break;
+        }
+    }
+    if !errors.is_empty() {
+        return Err(Problems(errors));
+    }
+    warnings.extend(check_comparable(experiment, &scenarios)?);
+    Ok((scenarios, warnings))
 }
 
 fn axis_headers(experiment: &Experiment, base: &Scenario) -> Result<Vec<AxisHead>, Problems> {

@@ -81,7 +81,7 @@ const RERUN_HINT: &str = "`folkmoot sweep EXPERIMENT --force` recreates the tabl
 type DesignRows = Vec<Vec<Value>>;
 
 fn section_design_rows(section: &Section, seed: u64, path: &Path) -> Result<DesignRows, Error> {
-    section.design.settings(&section.axes, seed).map_err(|(found, _)| refusal(path, found, "the design of the sweep", RERUN_HINT))
+    section.settings(seed).map_err(|(found, _)| refusal(path, found, "the design of the sweep", RERUN_HINT))
 }
 
 /// Each setting of the levers meets each world; refuses rows that say otherwise.

@@ -22,6 +22,8 @@ pub struct Section {
     pub rows: Option<Vec<Vec<Value>>>,
     /// Warnings and notes on that table.
     pub warnings: Vec<Problem>,
+    /// Whether the first axis is a list of scenarios, each of which meets every setting that the design gives the other axes.
+    pub lists_scenarios: bool,
 }
 
 impl Section {
@@ -29,11 +31,51 @@ impl Section {
     pub fn is_for_sensitivity(&self) -> bool {
         !self.axes.is_empty() && matches!(self.design, Design::Morris(_) | Design::Saltelli(_))
     }
+
+    /// Returns the axes that the design combines: all but a list of scenarios.
+    pub fn designed_axes(&self) -> &[Axis] {
+        &self.axes[usize::from(self.lists_scenarios)..]
+    }
+
+    /// Makes a list of scenarios the first axis.
+    ///
+    /// # Errors
+    /// When the design samples: its points have seeds of their own, which the scenarios would not share.
+    pub fn cross_with_scenarios(&mut self, document: &Document, scenarios: Axis) -> Result<(), Problems> {
+        if self.design.samples() {
+            let problem =
+                document.problem(self.span.clone(), "expected listed levers beside a list of scenarios, found a sample");
+            return Err(problem.hint("move the sampled axes to `[worlds]`, where every scenario meets the same samples").into());
+        }
+        self.axes.insert(0, scenarios);
+        self.lists_scenarios = true;
+        Ok(())
+    }
+
+    /// Returns the settings of all axes, row by row.
+    ///
+    /// # Errors
+    /// A message and a hint, when the design does not suit the axes or gives too many settings.
+    pub fn settings(&self, seed: u64) -> Result<Vec<Vec<Value>>, (String, &'static str)> {
+        let rows = self.rows.clone().map_or_else(|| self.design.settings(self.designed_axes(), seed), Ok)?;
+        let Some(Domain::Listed(scenarios)) = self.axes.first().filter(|_| self.lists_scenarios).map(|axis| &axis.levels) else {
+            return Ok(rows);
+        };
+        if scenarios.len().saturating_mul(rows.len()) > design::MAX_SETTINGS {
+            let found =
+                format!("{} scenarios with {} settings are more than {}", scenarios.len(), rows.len(), design::MAX_SETTINGS);
+            return Err((found, "use fewer values, or split the experiment"));
+        }
+        Ok(scenarios.iter().flat_map(|file| rows.iter().map(move |row| [std::slice::from_ref(file), row].concat())).collect())
+    }
 }
 
 /// Keys that no axis may have.
-const RESERVED_KEYS: [(&str, &str); 2] =
-    [("schema", "it identifies the file format"), ("replicates", "set `replicates` at the top of the experiment")];
+const RESERVED_KEYS: [(&str, &str); 3] = [
+    ("schema", "it identifies the file format"),
+    ("replicates", "set `replicates` at the top of the experiment"),
+    ("scenario", "list the files at the top of the experiment, as in `scenario = [\"a.toml\", \"b.toml\"]`"),
+];
 
 /// Reads the table `name`; a design table is looked for in `folder`.
 pub fn read_section(document: &mut Document, name: &str, folder: &Path) -> Result<Section, Problems> {

@@ -12,10 +12,23 @@ pub const EXPERIMENT: &str = "experiment.toml";
 /// The scenario's.
 pub const SCENARIO: &str = "scenario.toml";
 
-/// Experiment and scenario, with what they take from other files and from the command line written out.
-pub fn portable_copies(text: &str, source: &str, base: &Scenario, experiment: &Experiment) -> [String; 2] {
+/// Experiment and scenario, with what they take from other files and from the command line written out. `sources` are the texts of
+/// `scenarios`. The scenarios of a list are all written into the experiment, and the first is also the scenario.
+pub fn portable_copies(text: &str, sources: &[String], scenarios: &[Scenario], experiment: &Experiment) -> [String; 2] {
     let mut document = text.parse::<DocumentMut>().expect("it was read before");
-    replace_keeping_comments(&mut document, "scenario", SCENARIO.into());
+    let mut copies: Vec<String> = sources.iter().zip(scenarios).map(|(text, read)| portable(text, &read.resolved)).collect();
+    let base = &scenarios[0];
+    if experiment.levers.lists_scenarios {
+        let written_out = |(scenario, text): (&Scenario, &String)| {
+            Value::from_iter([("name", scenario.name.as_str()), ("text", text.as_str())]).decorated("\n", "")
+        };
+        let mut list = toml_edit::Array::new();
+        scenarios.iter().zip(&copies).map(written_out).for_each(|entry| list.push_formatted(entry));
+        list.set_trailing("\n");
+        replace_keeping_comments(&mut document, "scenario", list.into());
+    } else {
+        replace_keeping_comments(&mut document, "scenario", SCENARIO.into());
+    }
     // Where it is varied, the scenario's own says how the design is drawn.
     let varied = experiment.axes().any(|axis| axis.path == "seed");
     if let Some(seed) = seed_as_toml(base.seed).parse::<Value>().ok().filter(|_| !varied) {
@@ -29,7 +42,7 @@ pub fn portable_copies(text: &str, source: &str, base: &Scenario, experiment: &E
             document.insert(name, zipped_axes_table(section));
         }
     }
-    [document.to_string(), portable(source, &base.resolved)]
+    [document.to_string(), copies.swap_remove(0)]
 }
 
 /// Puts a value in the place of another and keeps the comments around it.
@@ -44,7 +57,7 @@ fn replace_keeping_comments(document: &mut DocumentMut, key: &str, mut new: Valu
 fn zipped_axes_table(section: &Section) -> Item {
     let mut table = toml_edit::Table::new();
     table.insert("design", value("zip"));
-    for (idx, axis) in section.axes.iter().enumerate() {
+    for (idx, axis) in section.designed_axes().iter().enumerate() {
         let cells = section.rows.iter().flatten().filter_map(|row| row[idx].text.parse::<Value>().ok());
         table.insert(&axis.path, value(cells.collect::<toml_edit::Array>()));
     }
