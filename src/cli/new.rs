@@ -24,7 +24,7 @@ Examples:
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// Name of a shipped scenario, experiment or file of limits; an experiment is written together with its scenario
+    /// Name of a shipped scenario, experiment or file of limits; an experiment is written together with its scenarios
     #[arg(required_unless_present_any = ["list", "experiment"])]
     preset: Option<String>,
     /// The file to write [default: PRESET.toml in the current folder]
@@ -59,7 +59,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     };
     let path = args.path.clone().unwrap_or_else(|| PathBuf::from(file.file_name()));
     write_new_file(&file.text(), &path)?;
-    if let Some(scenario) = file.scenario() {
+    for (_, scenario) in file.scenarios() {
         write_scenario(scenario, &path).inspect_err(|_| drop(fs::remove_file(&path)))?;
     }
     let shown = path.display();
@@ -86,7 +86,7 @@ fn write_scenario(scenario: &Shipped, experiment: &Path) -> Result<(), Failure> 
         }
         _ => {
             write_new_file(&scenario.text(), &path)?;
-            messages::say(&format!("wrote {shown}, the scenario of the experiment"));
+            messages::say(&format!("wrote {shown} for the experiment"));
         }
     }
     Ok(())
@@ -95,8 +95,9 @@ fn write_scenario(scenario: &Shipped, experiment: &Path) -> Result<(), Failure> 
 /// Lists a folder's files under its heading, each with the rule that it shows or else the question that it asks.
 fn render_section((folder, kind, heading): (&'static str, Kind, &str)) -> String {
     let mut presets: Vec<&Preset> = shipped::in_folder(folder).collect();
-    // `PRESETS` has the order that suits a newcomer.
-    presets.sort_by_key(|preset| PRESETS.iter().position(|first| first.name == preset.name).unwrap_or(PRESETS.len()));
+    // The order that suits a newcomer: the headline comparison, then `PRESETS`.
+    let order = [&["partnership", "funder_control"][..], &PRESETS.map(|preset| preset.name)].concat();
+    presets.sort_by_key(|preset| order.iter().position(|name| *name == preset.name).unwrap_or(order.len()));
     let width = presets.iter().map(|preset| preset.name.len()).fold(19, usize::max);
     let line = |preset: &Preset| {
         let whose = number_format::prefixed(", after ", preset.tag("after").unwrap_or_default());

@@ -84,6 +84,13 @@ fn golden_hashes_hold() {
     expect_test::expect_file!["../golden.txt"].assert_eq(&GOLDEN);
 }
 
+/// The library's scenarios are large, so each has the hash of one replicate only.
+#[test]
+fn golden_hashes_of_the_library_hold() {
+    let line = |entry: &crate::library::Entry| format!("{} {}\n", entry.name, in_turn(&entry.scenario(), [0]).concat());
+    expect_test::expect_file!["../golden_library.txt"].assert_eq(&crate::library::all().iter().map(line).collect::<String>());
+}
+
 /// The closed forms that the oracles use assume neutral people, so their runs are held separately.
 #[test]
 fn neutral_people_are_as_if_nobody_had_thought_of_them() {

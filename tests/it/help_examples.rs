@@ -15,7 +15,7 @@ const SLOW: [&str; 12] =
 
 /// Runs a shell command in a folder, with the program under test first on the path.
 #[expect(clippy::disallowed_methods, reason = "the gate chooses the program, and the shell finds it on the path")]
-fn shell(line: &str, folder: &Path) -> Output {
+pub fn shell(line: &str, folder: &Path) -> Output {
     let program = std::env::var_os("FOLKMOOT_PROGRAM").map_or(env!("CARGO_BIN_EXE_folkmoot").into(), PathBuf::from);
     let program = program.canonicalize().expect("the program exists");
     assert!(program.ends_with("folkmoot"), "{} is not called folkmoot", program.display());

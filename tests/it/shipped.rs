@@ -43,8 +43,10 @@ fn every_shipped_file_is_listed_and_loads_where_it_is_written() {
         let written = place.path(&format!("{name}.toml"));
         let [mut expected, mut found] = [table(&original), table(&written)];
         if let Some((expected, found)) = expected.remove("scenario").zip(found.remove("scenario")) {
-            let scenario = table(&original.with_file_name(expected.as_str().unwrap()));
-            assert_eq!(table(&place.path(found.as_str().unwrap())), scenario, "the scenario of {name}");
+            let [expected, found] = [expected, found].map(|paths| paths.as_array().cloned().unwrap_or_else(|| vec![paths]));
+            let expected: Vec<_> = expected.iter().map(|path| table(&original.with_file_name(path.as_str().unwrap()))).collect();
+            let found: Vec<_> = found.iter().map(|path| table(&place.path(path.as_str().unwrap()))).collect();
+            assert_eq!(found, expected, "the scenarios of {name}");
             Plan::load(&written, Instead::default()).unwrap_or_else(|problems| panic!("{problems}"));
             assert!(stderr(&output).contains("`folkmoot sweep "), "{}", stderr(&output));
         } else if !found.contains_key("limit") {

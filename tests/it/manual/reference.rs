@@ -3,6 +3,7 @@
 
 use super::files;
 use crate::cli::{Place, stdout};
+use crate::library::{self, Basis, Entry};
 use expect_test::expect_file;
 use folkmoot::plan::{Instead, Plan};
 use folkmoot::scenario::{CATALOGUE, PLACEHOLDERS, Scenario, Term};
@@ -173,4 +174,31 @@ fn the_reference_lists_every_shipped_file() {
         "`folkmoot new --list` shows which of them `folkmoot new NAME` copies.",
         &body,
     );
+}
+
+#[test]
+fn the_gallery_describes_every_scenario_of_the_library() {
+    let section = |entry: &Entry| {
+        let (Scenario { title, question, .. }, name) = (entry.scenario(), &entry.name);
+        let path = entry.path.to_string_lossy().replace('\\', "/");
+        let counts =
+            [(Basis::Sourced, "from a source"), (Basis::PartlySourced, "partly from a source"), (Basis::Assumed, "assumed")]
+                .map(|(basis, words)| (entry.numbers().iter().filter(|(_, own)| *own == basis).count(), words));
+        let counts: Vec<String> = counts.iter().filter(|(n, _)| *n > 0).map(|(n, words)| format!("{n} {words}")).collect();
+        let notes = ["Source: ", "Left out: "].iter().filter_map(|start| Some(format!("- {start}{}\n", entry.paragraph(start)?)));
+        format!(
+            "\n### {title}\n\n*{question}*\n\n{}\n\n- File: [`folkmoot new {name}`](../../{path})\n{}- Lines with numbers: {}.\n",
+            entry.paragraph("").unwrap_or_default(),
+            notes.collect::<String>(),
+            counts.join(", ")
+        )
+    };
+    let folder =
+        |(folder, heading)| format!("\n## {heading}\n{}", library::entries(folder).iter().map(section).collect::<String>());
+    let introduction = "The library of rule sets that comes with Folkmoot. `folkmoot new NAME` writes one, with its comments, to run or \
+                        to edit.\n\nThe general models have the people, work, money and adversary of `partnership`, so that \
+                        [one experiment](../guides/sweeps.md#compare-scenario-files) compares them. The others have members of their own.\n\n\
+                        Each line of a file that has a number cites a source or is marked as assumed; the entries below count these \
+                        lines. Members' behaviour is assumed throughout, so results are not findings about the real organisations.";
+    page("gallery", "Gallery", introduction, &library::FOLDERS.map(folder).concat());
 }
