@@ -55,6 +55,7 @@ pub fn stage_name(scenario: &Scenario, totals: &StageTotals) -> String {
 pub fn describe_next(scenario: &Scenario, totals: &StageTotals, next: Next) -> String {
     match next {
         Next::Reject => "rejected".to_owned(),
+        Next::Accept => "accepted".to_owned(),
         Next::Continue => "sent on without approval".to_owned(),
         Next::Revise { .. } => "sent back for revision, or eventually withdrawn".to_owned(),
         Next::Escalate(id) => {

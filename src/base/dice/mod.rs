@@ -131,6 +131,12 @@ pub enum Purpose {
     Turnover = 51,
     /// The order in which members leave when a change sends some away. Subject: change.
     Leavers = 52,
+    /// Whether a proposal is taken to an optional stage. Subject: lineage and stage.
+    OptionalStage = 53,
+    /// Whether a proposal is an emergency. Subject: lineage.
+    Urgency = 54,
+    /// Time until a member asks to become inactive, or active again. Subject: body and tick. Position: index in the group.
+    Activity = 55,
 }
 
 /// The purposes that draw one number per axis, by axis.

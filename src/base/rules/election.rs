@@ -16,6 +16,8 @@ pub enum Ballot {
     Single,
     /// One vote per seat, each for a different candidate.
     Block,
+    /// Electors rank the candidates, and the seats are filled one after another by instant run-off.
+    Ranked,
 }
 
 /// Recall: the electors are polled at regular intervals, and recalled seat holders may not run in the election that follows.
@@ -68,6 +70,14 @@ pub struct Election<B = BodyId, T = Ticks> {
     /// its term ends.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub by_election: Option<T>,
+    /// Body that votes in a by-election instead of the electors, such as the elected body itself (co-option); needs
+    /// `by_election`. Whoever it chooses serves until the next regular election of any seat. Absent: the electors vote.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub co_opted_by: Option<B>,
+    /// Votes that must support a nomination, from 1, counted by `weight`. Each elector supports as many candidates as there are
+    /// open seats. Absent: everybody is on the ballot.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub nomination: Option<u32>,
 }
 
 impl Election {
@@ -83,6 +93,8 @@ impl Election {
             weight: None,
             staggered: None,
             by_election: None,
+            co_opted_by: None,
+            nomination: None,
         }
     }
 
@@ -105,8 +117,8 @@ impl Election {
             Ballot::Single => {
                 (1..=self.seats).take_while(|won| electors / won > others / (self.seats - won + 1)).last().unwrap_or(0)
             }
-            Ballot::Block if electors > others => self.seats,
-            Ballot::Block => 0,
+            Ballot::Block | Ballot::Ranked if electors > others => self.seats,
+            Ballot::Block | Ballot::Ranked => 0,
         }
     }
 
@@ -114,7 +126,7 @@ impl Election {
     pub fn votes_each(&self) -> u32 {
         match self.ballot {
             Ballot::Single => 1,
-            Ballot::Block => self.seats,
+            Ballot::Block | Ballot::Ranked => self.seats,
         }
     }
 
@@ -136,10 +148,15 @@ impl Election {
         let votes =
             if is_partial { "one candidate for each open seat".to_owned() } else { counted(self.votes_each(), "candidate") };
         let seats = counted(self.seats, "seat");
+        let (ballot, count) = match self.ballot {
+            Ballot::Single | Ballot::Block => (format!("each elector votes for {votes}"), "the most votes win"),
+            Ballot::Ranked => ("each elector ranks the candidates".to_owned(), "each seat in turn is filled by instant run-off"),
+        };
         Prose::of(format!("they are the candidates for {seats}, filled every {} by a vote of {electors}", time(self.term)))
-            .and(format!("each elector votes for {votes}"))
+            .and_any(self.nomination.map(|votes| format!("a nomination needs the support of {}", counted(votes, "vote"))))
+            .and(ballot)
             .and_any(weight.map(|weight| format!("electors are weighted by {weight}")))
-            .and("the most votes win; a tie is decided by lot")
+            .and(format!("{count}; a tie is decided by lot"))
             .and_any(self.terms.map(|most| format!("nobody serves more than {} in a row", counted(most, "term"))))
             .and_any(self.staggered.map(|classes| format!("the terms are staggered over {}", counted(classes, "election"))))
             .and_any(self.by_election.map(|delay| format!("a vacant seat is filled by a by-election after {}", time(delay))))

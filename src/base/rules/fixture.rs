@@ -43,5 +43,8 @@ pub fn stage(name: &str, guard: Guard, [on_pass, on_block, on_lapse]: [Next; 3])
         on_lapse,
         recuses_beneficiaries: false,
         chair: None,
+        chair_office: None,
+        optional: None,
+        is_skipped_if_urgent: false,
     }
 }

@@ -11,9 +11,11 @@
 //!
 //! A stage marked `only_escalated` is entered only by an escalation that names it. A route does not count visits: two stages
 //! that escalate to each other loop for ever, so the scenario must reject them.
+//!
+//! [`begin`] and [`advance`] lead into an optional stage like any other; [`bypass`] says where a proposal goes that does not take it.
 
 use super::{Facts, Mechanism, Verdict};
-use crate::units::{BodyId, GroupId, Money, StageId, Ticks};
+use crate::units::{BodyId, GroupId, Money, Ratio, StageId, Ticks};
 use serde::Serialize;
 
 /// The ordered stages of one kind of decision.
@@ -90,6 +92,8 @@ pub enum Next {
     },
     /// To the named stage, whatever its guard says.
     Escalate(StageId),
+    /// Out of the route, accepted.
+    Accept,
 }
 
 /// One stage: a body, a mechanism, and where its endings lead.
@@ -128,6 +132,12 @@ pub struct Stage {
     pub recuses_beneficiaries: bool,
     /// The group whose first seat holder has a casting vote.
     pub chair: Option<GroupId>,
+    /// The office whose holder has the casting vote instead.
+    pub chair_office: Option<BodyId>,
+    /// Share of the proposals that are taken to it, where that is a choice.
+    pub optional: Option<Ratio>,
+    /// Whether an emergency skips it.
+    pub is_skipped_if_urgent: bool,
 }
 
 /// How a stage ended.
@@ -208,7 +218,19 @@ pub fn advance(route: &Route, stage: StageId, ending: Ending, cost: Money, revis
         Next::Revise { at_most, takes, .. } if revisions < at_most => Step::Revise(stage, takes),
         Next::Revise { .. } => Step::Withdrawn,
         Next::Escalate(target) => Step::Escalate(target),
+        Next::Accept => Step::Passed,
     }
+}
+
+/// Returns where a proposal of this cost goes if it skips the stage that `step` enters in order; `None` if it enters none.
+pub fn skip(route: &Route, step: Step, cost: Money) -> Option<Step> {
+    let Step::Enter(stage) = step else { return None };
+    Some(next_applicable_step(route, stage.idx() + 1, cost))
+}
+
+/// Returns where a proposal of this cost can go instead of taking `step`; `None` unless that enters an optional stage in order.
+pub fn bypass(route: &Route, step: Step, cost: Money) -> Option<Step> {
+    skip(route, step, cost).filter(|_| matches!(step, Step::Enter(stage) if route[stage.idx()].optional.is_some()))
 }
 
 fn next_applicable_step(route: &Route, from: usize, cost: Money) -> Step {
@@ -325,6 +347,16 @@ mod tests {
         check(&route, &[(0, Block, 0, 0, revise(0)), (0, Block, 0, 1, revise(0)), (0, Block, 0, 2, Withdrawn)]);
         check(&route, &[(1, Block, 0, 0, revise(1)), (1, Block, 0, 1, Withdrawn), (1, Lapse, 0, 0, Withdrawn)]);
         check(&route, &[(0, Block, 0, u8::MAX, Withdrawn)]);
+    }
+
+    #[test]
+    fn only_an_optional_stage_that_is_entered_in_order_can_be_bypassed() {
+        let shortcut = Stage { optional: Some(Ratio::HALF), ..stage("shortcut", ALWAYS, [Next::Accept, Reject, Reject]) };
+        let route = vec![shortcut, plain(above(50))];
+        let bypassed = |step, cost| bypass(&route, step, Money(cost));
+        assert_eq!([bypassed(Enter(StageId(0)), 51), bypassed(Enter(StageId(0)), 50)], [Some(Enter(StageId(1))), Some(Passed)]);
+        assert_eq!([bypassed(Escalate(StageId(0)), 51), bypassed(Enter(StageId(1)), 51)], [None, None]);
+        check(&route, &[(0, Pass, 51, 0, Passed), (0, Block, 51, 0, Rejected)]);
     }
 
     #[test]

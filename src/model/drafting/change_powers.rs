@@ -161,7 +161,14 @@ fn weak_amendment(scenario: &Scenario, change: &Change, sides @ [before, after]:
 fn asks_the_same(old: &Stage, new: &Stage, cost: Money) -> bool {
     let [old, new] = [old, new].map(|stage| {
         let entry = (stage.guard.holds(cost), stage.guard.only_escalated, stage.recuses_proposer, stage.recuses_beneficiaries);
-        (stage.decider, &stage.mechanism, stage.judge, stage.chair, entry, std::mem::discriminant(&stage.on_block))
+        (
+            stage.decider,
+            &stage.mechanism,
+            stage.judge,
+            (stage.chair, stage.chair_office, stage.optional),
+            entry,
+            std::mem::discriminant(&stage.on_block),
+        )
     });
     old == new
 }

@@ -110,7 +110,7 @@ impl<'s> DecisiveSeat<'s> {
 
     fn has_final_decision(&self, procedures: &[Procedure]) -> bool {
         let DecisiveSeat { context, party, .. } = self;
-        let is_final = |next| matches!(next, Next::Reject | Next::Revise { .. });
+        let is_final = |next| context.stage().optional.is_none() && matches!(next, Next::Reject | Next::Revise { .. });
         let ways = procedures.iter().filter(|way| way.kind == context.kind() && way.stages.contains(&context.id));
         let mut controls = ways.filter_map(|way| way.control.as_ref().ok());
         match self.power {

@@ -38,6 +38,7 @@ pub fn rehearsal(venue: &StageContext, trial: &Observations) -> Option<Scenario>
     for (id, next) in way.into_iter().chain([(venue.id, Next::Reject)]) {
         let stage = &mut kind.route[id.idx()];
         (stage.on_pass, stage.on_block, stage.on_lapse, stage.one_per) = (next, next, next, None);
+        (stage.optional, stage.is_skipped_if_urgent) = (None, false);
         stage.at_a_time = (id == venue.id && !stage.at_meeting && !stage.mechanism.is_joint()).then_some(1);
         let seen = trial.stages.get(&StageContext { id, ..*venue }.key());
         if id != venue.id && seen.is_some_and(|sample| 2 * sample.n_ended < sample.n_opened) {

@@ -133,7 +133,7 @@ fn unmet_quorum_defect(venue: &StageContext, sample: &StageSample, hurdles: &[Qu
         Next::Continue if key == "quorum" => {
             "a proposal that misses the quorum continues as if it had passed; unless that is intended, ".to_owned()
         }
-        Next::Escalate(_) | Next::Continue | Next::Reject | Next::Revise { .. } => String::new(),
+        Next::Accept | Next::Escalate(_) | Next::Continue | Next::Reject | Next::Revise { .. } => String::new(),
     };
     let hint = format!("{sequel}write `{key} = {usual}`: on average {mean} of the votes {does}");
     let assumption = "; but `turnout` assumes that a second vote attracts no new voters: if it would, set `attention` instead";

@@ -62,6 +62,7 @@ pub fn ways(route: &Route, cost: Money) -> Vec<Option<Way>> {
     let (mut ways, mut open) = (vec![None; route.len()], VecDeque::from([(route::begin(route, cost), Way::new())]));
     while let Some((step, way)) = open.pop_front() {
         let Some(id) = entered_stage(step).filter(|id| ways[id.idx()].is_none()) else { continue };
+        open.extend(route::bypass(route, step, cost).map(|step| (step, [&way[..], &[(id, Next::Continue)]].concat())));
         for ending in Ending::ALL.into_iter().filter(|ending| can_end(&route[id.idx()], *ending)) {
             let step = route::advance(route, id, ending, cost, 0);
             let next = if let Step::Escalate(target) = step { Next::Escalate(target) } else { Next::Continue };

@@ -36,7 +36,7 @@ impl<'s> World<'s> {
             arrivals, open_proposals, stage_queues, objections, review_shortlist, rounds, incumbents, participation,
             pivot_buffers, treasury, stakes, teams, random_walks,
             funder_influence, sentiment, concerns, exits, capture_monitor, adversary, admission_queue, deadlocks, period_totals,
-            instalments, cases, removals, roster, changes, chronicle, forecast
+            instalments, cases, removals, activity, acting_deputies, roster, changes, chronicle, forecast
         })
     }
 
@@ -47,7 +47,7 @@ impl<'s> World<'s> {
             rounds: take(&mut self.rounds).map(Rounds::restarted).or_else(|| Rounds::of(self.root)),
             ..emptied!(self as World:
                 parties, proposals, finished_reads, events, arrivals, objections, funder_influence, concerns, exits,
-                capture_monitor, adversary, admission_queue, deadlocks, period_totals, instalments, cases, removals, roster, changes, chronicle;
+                capture_monitor, adversary, admission_queue, deadlocks, period_totals, instalments, cases, removals, activity, acting_deputies, roster, changes, chronicle;
                 states, ideal_points, seats, elected_seats, delegates, drawn_panel, reading_queue, agendas, open_proposals,
                 stage_queues, review_shortlist, incumbents, participation,
                 pivot_buffers, treasury, stakes, teams, random_walks, sentiment, forecast;
@@ -79,6 +79,7 @@ impl<'s> World<'s> {
         self.incumbents.restart(self.seats.n_rows());
         self.stakes.restart(&self.parties.purse);
         self.restart_idea_streams();
+        self.init_activity();
         self.init_roster();
         self.init_changes();
     }

@@ -2,8 +2,9 @@
 
 use super::View;
 use folkmoot_base::rules::Weighting;
-use folkmoot_base::rules::weight::Totals;
-use folkmoot_base::units::{BodyId, PartyId};
+use folkmoot_base::rules::election::Ballot;
+use folkmoot_base::rules::weight::{Basis, Totals};
+use folkmoot_base::units::{BodyId, Money, PartyId, Weight};
 
 impl<'w> View<'w> {
     /// Number of chairs of an elected body, held or not.
@@ -22,7 +23,30 @@ impl<'w> View<'w> {
     /// Those who elect a body.
     pub fn electors(&self, body: BodyId) -> impl Iterator<Item = PartyId> + 'w {
         let by = self.world.scenario.bodies[body.idx()].elected.as_ref().map_or(body, |elected| elected.by);
-        self.members(by)
+        self.members(self.world.co_opting_body(body).unwrap_or(by))
+    }
+
+    /// Seats of a body that are filled today.
+    pub(crate) fn n_open_seats(&self, body: BodyId) -> u32 {
+        self.world.n_open_offices(body)
+    }
+
+    /// Whether the electors of a body rank the candidates.
+    pub(crate) fn is_ranked(&self, body: BodyId) -> bool {
+        self.world.scenario.bodies[body.idx()].elected.is_some_and(|elected| elected.ballot == Ballot::Ranked)
+    }
+
+    /// The support that a nomination needs today, in the units of [`View::elector_weights`]; `None` if it needs none.
+    pub(crate) fn nomination_weight(&self, body: BodyId) -> Option<u64> {
+        let scenario = self.world.scenario;
+        let elected = scenario.bodies[body.idx()].elected.filter(|_| self.world.co_opting_body(body).is_none())?;
+        let per_vote = match elected.weight {
+            None => 1.0,
+            Some(Basis::Tokens) => scenario.per_token,
+            Some(Basis::Contribution) => (scenario.per_hundredth * Money::MAJOR) as f64,
+            Some(Basis::PerSeat | Basis::Reputation | Basis::Mixed(_)) => Weight::ONE.0 as f64,
+        };
+        Some((f64::from(elected.nomination?) * per_vote).ceil() as u64)
     }
 
     /// Those who stand for a seat in a body, each with its chair.
@@ -39,6 +63,7 @@ impl<'w> View<'w> {
         let world = self.world;
         let holdings = move |party: PartyId| world.parties.holdings(party.idx(), world.scenario.per_hundredth);
         let weighting = world.scenario.bodies[body.idx()].elected.and_then(|elected| elected.weight).map(Weighting::by);
+        let weighting = weighting.filter(|_| world.co_opting_body(body).is_none());
         let mut totals = Totals::default();
         self.electors(body).filter(|_| weighting.is_some()).for_each(|party| totals.add(&holdings(party)));
         move |party| weighting.map_or(1, |weighting| weighting.uncapped(&holdings(party), &totals).0)

@@ -80,6 +80,7 @@ pub struct World<'s> {
     seats: members::seats::Seats,
     deadlocks: decisions::deadlocks::Deadlocks,
     elected_seats: members::elections::ElectedSeats,
+    acting_deputies: Vec<(PartyId, folkmoot_base::units::BodyId)>,
     delegates: members::delegated_votes::Delegates,
     drawn_panel: members::drawn_panels::Panel,
     reading_queue: attention::reading_queue::ReadingQueue,
@@ -114,6 +115,7 @@ pub struct World<'s> {
     exits: members::exits::Exits,
     cases: members::cases::Cases,
     removals: members::removals::Removals,
+    activity: members::activity::Activity,
 
     // How rules and members change.
     roster: members::roster::Roster,

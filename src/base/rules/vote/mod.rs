@@ -94,8 +94,8 @@ pub struct Vote<T: Default + PartialEq = Ticks> {
     /// Thresholds that start higher and fall over time (OpenGov); needs `confirm`. Absent: they are constant.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub falling: Option<Falling<T>>,
-    /// Group whose first member with a seat is the chair; a tie is decided by the chair's own ballot. Needs one vote per seat and
-    /// `majority = "half"`. Absent: a tie fails.
+    /// Group whose first member with a seat is the chair, or an elected body of one seat whose holder is; a tie is decided by the
+    /// chair's own ballot. Needs one vote per seat and `majority = "half"`. Absent: a tie fails.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub casting_vote: Option<String>,
 }

@@ -114,6 +114,10 @@ fn stages_for_cost(route: &Route, cost: Money) -> Vec<usize> {
     let (mut stages, mut step) = (Vec::new(), route::begin(route, cost));
     while let Step::Enter(id) = step {
         let stage = &route[id.idx()];
+        if let Some(other_way) = route::bypass(route, step, cost) {
+            step = other_way;
+            continue;
+        }
         step = route::advance(route, id, Ending::Pass, cost, 0);
         let goes_on = matches!(step, Step::Enter(_) | Step::Passed);
         if stage.mechanism.asks() != Asks::Nothing || stage.guard != Guard::default() || !goes_on {

@@ -24,6 +24,7 @@ impl Scenario {
                 Step::Passed => _ = found.insert(before),
                 Step::Enter(id) | Step::Escalate(id) if seen.insert((id, before)) => {
                     let approver = approver_after(&route[id.idx()], source.own_body, before);
+                    open.extend(route::bypass(route, step, cost).map(|step| (step, before)));
                     let next = |ending| route::advance(route, id, ending, cost, u8::MAX);
                     open.extend(Ending::ALL.map(|ending| (next(ending), if ending == Ending::Pass { approver } else { before })));
                 }

@@ -8,7 +8,7 @@ use folkmoot_base::rules::election::{Election, Recall};
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::weight::Measure;
 use folkmoot_base::rules::{Defect, Flaw};
-use folkmoot_base::units::GroupId;
+use folkmoot_base::units::{BodyId, GroupId};
 
 impl Resolver<'_, '_> {
     /// A panel of more than there are to draw from has fewer seats than its author thinks.
@@ -82,7 +82,14 @@ impl Resolver<'_, '_> {
             self.error_hint(&format!("{path}.staggered"), message, "omit `staggered` if all terms end together");
         }
         elected.weight.into_iter().for_each(|basis| self.check_weight_basis(&path, basis));
+        self.check_positive(&format!("{path}.nomination"), "vote", elected.nomination, "omit `nomination` if anybody may stand");
+        if elected.co_opted_by.is_some() && elected.by_election.is_none() {
+            let hint = "add the time that it takes to fill a vacancy, as in `by_election = \"30 days\"`";
+            self.error_hint(&format!("{path}.co_opted_by"), "expected `by_election` beside `co_opted_by`, found none", hint);
+        }
         Election {
+            co_opted_by: elected.co_opted_by.as_ref().map(|by| self.body_id(&format!("{path}.co_opted_by"), by)),
+            nomination: elected.nomination,
             weight: elected.weight,
             staggered: elected.staggered,
             by_election: elected.by_election.map(|delay| self.positive_ticks(&format!("{path}.by_election"), delay)),
@@ -114,7 +121,26 @@ impl Resolver<'_, '_> {
             self.error_hint(&path, message, "remove `casting_vote`");
             return None;
         }
-        Some(self.seated_group_id(&path, group, (&body.name, &body.groups_in_any_version)))
+        let Some(office) = self.chair_office(group).and_then(|office| seats.bodies.get(office.idx())) else {
+            return Some(self.seated_group_id(&path, group, (&body.name, &body.groups_in_any_version)));
+        };
+        let seated = office.groups_in_any_version.iter().copied().find(|group| body.groups_in_any_version.contains(group));
+        if self.is_fully_parsed && (seated.is_none() || office.elected.is_none_or(|elected| elected.seats != 1)) {
+            let message =
+                format!("expected a group, or an elected office that a member of `{}` can hold, found `{group}`", body.name);
+            self.error_hint(
+                &path,
+                message,
+                format!("give `{group}` `elected` with `seats = 1`, and `among = [\"{}\"]`", body.name),
+            );
+        }
+        seated
+    }
+
+    /// Returns the body that `casting_vote` names; `None` if it names a group, or nothing.
+    pub(super) fn chair_office(&self, name: &str) -> Option<BodyId> {
+        let is_group = self.names.groups.iter().any(|group| group == name);
+        self.names.bodies.iter().position(|body| body == name).filter(|_| !is_group).map(BodyId::at)
     }
 
     /// The id of a group that must have seats in a body.

@@ -113,7 +113,8 @@ impl TextRenderer<'_> {
         let enough = enough.map_or_else(String::new, |enough| format!("; it is blocked {enough}"));
         let limit = stage.lapses_after.map_or_else(String::new, |limit| format!("; it lapses after {}", self.fmt_time(limit)));
         let end = if stage.on_pass == Next::Reject { "; then it is rejected" } else { "" };
-        capital(&format!("{told}{enough}{}{limit}{end}.", unequal_weight_note(self.scenario, stage)))
+        let choice = if stage.optional.is_some() { "optional: " } else { "" };
+        capital(&format!("{choice}{told}{enough}{}{limit}{end}.", unequal_weight_note(self.scenario, stage)))
     }
 
     fn stage_arrows(&self, idx: usize, stage: Option<&Stage>, outlets: &ExitsByEnding, tops: &[Money]) -> Vec<Arrow> {
@@ -136,7 +137,7 @@ impl TextRenderer<'_> {
                     format!("{case}: revised, {} at most", often(at_most))
                 }
                 Next::Revise { .. } => "after the last revision".to_owned(),
-                Next::Continue | Next::Reject | Next::Escalate(_) => case.to_owned(),
+                Next::Accept | Next::Continue | Next::Reject | Next::Escalate(_) => case.to_owned(),
             });
             let is_fork = outlets.values().any(|other| other.iter().any(|range| !ranges.contains(range)));
             let costs = ranges.chunk_by(|one, next| one + 1 == *next).filter(|_| is_fork).filter_map(|run| {
@@ -157,6 +158,7 @@ fn trace_stage_exits(route: &Route, tops: &[Money]) -> Vec<ExitsByEnding> {
     for (range, &cost) in tops.iter().enumerate() {
         let (mut open, mut seen) = (vec![(0, Ending::Pass, route::begin(route, cost))], vec![false; route.len()]);
         while let Some((from, ending, step)) = open.pop() {
+            open.extend(route::bypass(route, step, cost).map(|other_way| (from, ending, other_way)));
             let to = match step {
                 Step::Enter(id) | Step::Escalate(id) | Step::Revise(id, _) => {
                     if !std::mem::replace(&mut seen[id.idx()], true) {

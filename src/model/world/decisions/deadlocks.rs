@@ -2,7 +2,7 @@
 
 use crate::event::Event;
 use crate::reuse::reusable;
-use crate::scenario::Source;
+use crate::scenario::{Eligibility, Source};
 use crate::world::World;
 use folkmoot_base::rules::{Count, Ending, Facts, Next, Side, Stage};
 use folkmoot_base::units::{BodyId, Money, PartyId, SourceId, StageId, Ticks};
@@ -79,7 +79,7 @@ impl World<'_> {
     /// Returns whether a stage is locked and the route leads nowhere from there.
     fn is_dead_end(&self, source: SourceId, place: usize, stage: &Stage) -> bool {
         let row = self.seats.row_of(source, StageId::at(place));
-        if !self.deadlocks.is_locked(row) {
+        if !self.deadlocks.is_locked(row) || stage.optional.is_some() {
             return false;
         }
         let all = self.max_electorate(&self.scenario.sources[source.idx()], stage, row);
@@ -97,7 +97,11 @@ impl World<'_> {
             self.parties.active[party.idx()] && !self.seats.is_held(body, seat) && !self.removals.is_removed(party, body)
         };
         let is_suspended = self.suspended_members().any(|party| self.seats.seat_of(body, party).is_some());
-        is_suspended || self.scenario.bodies[body.idx()].elected.is_some() && self.seats.numbered_chairs(body).any(is_candidate)
+        let Eligibility { among, inactive, .. } = &self.scenario.bodies[body.idx()].eligibility;
+        is_suspended
+            || inactive.is_some()
+            || !among.is_empty()
+            || self.scenario.bodies[body.idx()].elected.is_some() && self.seats.numbered_chairs(body).any(is_candidate)
     }
 
     /// Returns whether locked stages stop some proposals, and whether they stop all for good. Only sources that still have a proposer
@@ -122,6 +126,7 @@ impl World<'_> {
             // The route of a proposal changes only at the bounds of the guards.
             let bounds = route.iter().flat_map(|stage| [stage.guard.cost_above, stage.guard.cost_at_most]).flatten();
             let mut costs = bounds.map(|bound| bound + Money(1)).chain([Money(1)]);
+            all &= route.iter().all(|stage| stage.optional.is_none() || stage.on_pass == Next::Continue);
             all &= costs.all(|cost| lasting.clone().any(|(_, stage)| stage.guard.holds(cost)));
         }
         (some, some && all)

@@ -2,6 +2,7 @@
 
 pub(super) mod admission_queue;
 pub(super) mod continuous_approval;
+mod counterfactual_tally;
 pub(super) mod deadlocks;
 pub(super) mod funding_rounds;
 pub(super) mod joint_ballots;
@@ -14,6 +15,7 @@ pub(super) mod pivotal;
 pub(super) mod proposal_state;
 pub(super) mod proposals;
 pub(super) mod recusal;
+mod skipped_stages;
 pub(super) mod slot;
 pub(super) mod stage_endings;
 pub(super) mod stage_opening;

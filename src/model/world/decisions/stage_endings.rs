@@ -154,6 +154,7 @@ impl<'s> World<'s> {
         let stage = self.stage(slot);
         self.record_pivotality(stage, slot, ending);
         let part = self.record_turnout(stage, slot);
+        self.note_participation(stage, slot);
         self.states[slot.idx()].stage_state.took_part = part;
         let proposal = self.states[slot.idx()].proposal;
         let StageState { stage: stage_id, row: row_idx, .. } = *self.stage_state(slot);
@@ -199,6 +200,7 @@ impl<'s> World<'s> {
         let at = proposal.idx();
         let route = self.route_of(proposal);
         let step = route::advance(route, stage_id, ending, self.proposals.cost[at], self.proposals.revisions[at]);
+        let step = self.skip_stages(proposal, step);
         if matches!(step, Step::Enter(_) | Step::Escalate(_) | Step::Revise(..)) {
             self.save_reading_progress(slot);
         }

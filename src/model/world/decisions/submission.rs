@@ -275,6 +275,7 @@ impl World<'_> {
             self.teams[cell.idx()].waiting += 1;
         }
         self.events.push(Event::Submitted(proposal));
+        self.events.extend(self.is_urgent(proposal).then_some(Event::Urgent(proposal)));
         self.admit_or_enqueue(proposal);
         proposal
     }

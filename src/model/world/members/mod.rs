@@ -1,5 +1,6 @@
 //! Members: their traits and seats, how their voting weight and satisfaction change, and when they protest or leave.
 
+pub(super) mod activity;
 pub(super) mod cases;
 pub(super) mod delegated_votes;
 pub(super) mod drawn_panels;

@@ -121,6 +121,8 @@ impl World<'_> {
                 team.is_open = self.roster.rolls[cell.group.idx()].n_arrived > 0;
             }
             self.limit_reading_to_arrived();
+        }
+        if self.evolves || self.root.bodies.iter().any(|body| !body.eligibility.among.is_empty()) {
             self.update_seats(Tick(0));
         }
         self.count_lent_days();

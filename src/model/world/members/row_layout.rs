@@ -14,6 +14,7 @@ pub(super) struct Electorate {
     /// Whether the first seat has the only say.
     pub is_alone: bool,
     pub chair: Option<GroupId>,
+    pub chair_office: Option<BodyId>,
 }
 
 /// What is fixed about a row.
@@ -51,7 +52,13 @@ impl RowLayout {
                 for stage in &rules.kinds[source.kind.idx()].route {
                     let (row, body) = (layout.rows.len(), stage.decider.body(source.own_body));
                     let is_alone = stage.mechanism.is_alone() && body.is_none_or(|body| rules.bodies[body.idx()].drawn.is_none());
-                    let electorate = Electorate { body, weighting: stage.mechanism.weighting(), is_alone, chair: stage.chair };
+                    let electorate = Electorate {
+                        body,
+                        weighting: stage.mechanism.weighting(),
+                        is_alone,
+                        chair: stage.chair,
+                        chair_office: stage.chair_office,
+                    };
                     let same = electorates.iter().find(|(known, _)| *known == electorate).map(|(_, row)| *row);
                     electorates.extend(same.is_none().then_some((electorate, row)));
                     let shared_row = *shared_rows.entry((source.kind, &stage.name)).or_insert(row);

@@ -216,7 +216,8 @@ impl Seats {
     }
 
     fn weigh_row(&mut self, scenario: &Scenario, at: usize, electorate: Electorate, parties: &Parties) {
-        let Electorate { body, weighting, is_alone, chair } = electorate;
+        let Electorate { body, weighting, is_alone, chair, chair_office } = electorate;
+        let officer = chair_office.map(|office| self.members(office).find(|party| parties.active[party.idx()]));
         let roll = BodySeats::for_body(&self.seat_runs_by_body, &self.is_vacant, body, &parties.active);
         let table = self.snapshots.draft(roll.seat_runs);
         fill_seat_weights(table, roll, weighting, (parties, scenario.per_hundredth));
@@ -225,7 +226,11 @@ impl Seats {
         }
         let total: Weight = table.all().iter().copied().sum();
         table.all().iter_mut().for_each(|weight| *weight = weighting.capped(*weight, total));
-        if let Some(chair) = chair.and_then(|group| roll.first_holder(group)) {
+        let chair = match officer {
+            Some(officer) => roll.seats().filter_map(|(.., holder)| holder).find(|p| Some(PartyId::at(*p)) == officer),
+            None => chair.and_then(|group| roll.first_holder(group)),
+        };
+        if let Some(chair) = chair {
             table.of_mut(chair..chair + 1)[0] += Vote::CASTING_WEIGHT;
         }
         let row = &mut self.stage_rows[at];

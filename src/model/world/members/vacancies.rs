@@ -1,5 +1,7 @@
 //! Applies a change in who holds which seat, and hands open proposals over when a sole decider leaves office.
 
+use crate::event::Event;
+use crate::scenario::Eligibility;
 use crate::world::World;
 use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
 use folkmoot_base::units::{BodyId, PartyId, Tick};
@@ -8,6 +10,7 @@ impl World<'_> {
     /// Works out anew who holds a seat and with what weight, from this morning on.
     pub(in crate::world) fn update_seats(&mut self, morning: Tick) {
         for body in (0..self.scenario.bodies.len()).map(BodyId::at) {
+            self.vacate_ineligible(body);
             self.mark_office_holders(body);
             self.mark_seats_not_granted(body, morning);
             self.cases
@@ -15,6 +18,7 @@ impl World<'_> {
                 .chain(self.removals.removed_from(body))
                 .for_each(|party| self.seats.set_held(body, party, false));
         }
+        self.seat_deputies();
         self.recount_delegated_votes();
         self.seats.rebuild_stage_rows(self.scenario, &self.parties);
         self.hand_over_proposals(morning);
@@ -34,12 +38,33 @@ impl World<'_> {
     }
 
     fn mark_seats_not_granted(&mut self, body: BodyId, morning: Tick) {
-        for run in 0..if self.evolves { self.seats.runs(body).len() } else { 0 } {
+        let Eligibility { among, inactive, .. } = &self.scenario.bodies[body.idx()].eligibility;
+        for run in 0..if self.evolves || !among.is_empty() || inactive.is_some() { self.seats.runs(body).len() } else { 0 } {
             for party in self.seats.runs(body)[run].parties().map(PartyId::at) {
-                if !self.is_seat_granted(party, body, morning) {
+                if !self.is_seat_granted(party, body, morning) || !self.is_eligible(party, body) {
                     self.seats.set_held(body, party, false);
                 }
             }
+        }
+    }
+
+    /// Deputies take the seats of the bodies in which nobody can act.
+    fn seat_deputies(&mut self) {
+        let World { seats, parties, events, acting_deputies, removals, .. } = self;
+        for (at, rules) in self.scenario.bodies.iter().enumerate() {
+            let (body, Some(deputy)) = (BodyId::at(at), rules.eligibility.deputy) else { continue };
+            let is_empty = !seats.members(body).any(|party| parties.active[party.idx()]);
+            for seat in 0..if is_empty { seats.n_seats(deputy) } else { 0 } {
+                let party = seats.chair(deputy, seat as usize);
+                if seats.is_held(deputy, seat) && parties.active[party.idx()] && !removals.is_removed(party, body) {
+                    seats.set_held(body, party, true);
+                    if !acting_deputies.contains(&(party, body)) {
+                        acting_deputies.push((party, body));
+                        events.push(Event::StoodIn(party, body));
+                    }
+                }
+            }
+            acting_deputies.retain(|(_, of)| is_empty || *of != body);
         }
     }
 
@@ -60,7 +85,7 @@ impl World<'_> {
     fn hand_over_proposals(&mut self, morning: Tick) {
         for at in (0..self.open_proposals.open().len()).rev() {
             let slot = self.open_proposals.open()[at];
-            if !self.stage_state(slot).live || !self.has_decider_changed(slot) {
+            if !self.stage_state(slot).live || !(self.has_decider_changed(slot) || self.has_lost_its_members(slot)) {
                 continue;
             }
             self.stop_proposal_reading(slot, morning);
@@ -71,6 +96,15 @@ impl World<'_> {
             // In front of all that waits for the same office.
             self.stage_queues.rejoin_in_front(proposal, stage, morning);
         }
+    }
+
+    /// Whether nobody is left who was asked in an open stage, although members have since become active or eligible.
+    fn has_lost_its_members(&self, slot: Slot) -> bool {
+        let (state, row) = (self.stage_state(slot), self.seats.row(self.stage_state(slot).row));
+        let Some(Eligibility { among, inactive, .. }) = row.body.map(|body| &self.scenario.bodies[body.idx()].eligibility) else {
+            return false;
+        };
+        (inactive.is_some() || !among.is_empty()) && state.electorate.seats == 0 && row.electorate.seats > 0
     }
 
     /// Whether one decides alone in an open stage, and that is no longer whoever was asked.

@@ -1,0 +1,105 @@
+//! Resolves the conditions on a body's seats: seats elsewhere, deputies and inactive members.
+
+use super::Resolver;
+use crate::scenario::file::BodyFile;
+use crate::scenario::{Body, Eligibility, Inactivity, Incompatibility};
+use folkmoot_base::units::BodyId;
+
+impl Resolver<'_, '_> {
+    /// Returns the conditions on the seats of one of these bodies.
+    pub(super) fn resolve_eligibility(&mut self, id: BodyId, written: &BodyFile, bodies: &[Body]) -> Eligibility {
+        let among: Vec<BodyId> = written.among.iter().filter_map(|name| self.resolve_qualifying_body(id, name, bodies)).collect();
+        let elected_seats = |other: &BodyId| {
+            let other = &bodies[other.idx()];
+            other.elected.filter(|_| other.ex_officio.is_empty()).map(|elected| elected.seats)
+        };
+        let max_seats = among.iter().try_fold(0_u32, |sum, other| Some(sum.saturating_add(elected_seats(other)?)));
+        Eligibility {
+            max_seats: max_seats.filter(|_| !among.is_empty()),
+            among,
+            incompatible: written.incompatible.as_ref().map(|limit| self.resolve_incompatibility(id, limit, bodies)),
+            deputy: written.deputy.as_ref().and_then(|name| self.resolve_deputy(id, name, bodies)),
+            inactive: written.inactive.inspect(|inactive| self.check_inactivity(&bodies[id.idx()], inactive)),
+        }
+    }
+
+    /// Returns the id of another body than `own`; `None`, and an error, if the name is of no such body.
+    fn other_body_id(&mut self, path: &str, name: &str, own: BodyId, bodies: &[Body]) -> Option<BodyId> {
+        let id = self.body_id(path, name);
+        bodies.get(id.idx()).filter(|body| body.name == name)?;
+        if id == own {
+            self.error_hint(path, format!("expected another body, found `{name}` itself"), "name another body");
+        }
+        (id != own).then_some(id)
+    }
+
+    fn resolve_qualifying_body(&mut self, id: BodyId, name: &str, bodies: &[Body]) -> Option<BodyId> {
+        let own = &bodies[id.idx()].name;
+        let path = format!("bodies.{own}.among");
+        let other = self.other_body_id(&path, name, id, bodies)?;
+        // Elections are held in the order of the file, and no two bodies can wait for each other.
+        if other > id {
+            let message = format!("expected a body that is declared before `{own}`, found `{name}`");
+            self.error_hint(&path, message, format!("declare `[bodies.{name}]` above `[bodies.{own}]`"));
+            return None;
+        }
+        let seated = &bodies[id.idx()].groups_in_any_version;
+        if self.is_fully_parsed && !bodies[other.idx()].groups_in_any_version.iter().any(|group| seated.contains(group)) {
+            let message = format!("expected a group with seats in both `{name}` and `{own}`, found none");
+            self.error_hint(&path, message, format!("add `\"{own}\"` to the `seats` of the groups that sit in `{name}`"));
+        }
+        Some(other)
+    }
+
+    fn resolve_incompatibility(&mut self, id: BodyId, limit: &Incompatibility<String>, bodies: &[Body]) -> Incompatibility {
+        let path = format!("bodies.{}.incompatible", bodies[id.idx()].name);
+        let (others, most, errors) = (format!("{path}.with"), format!("{path}.seats_at_most"), self.problems.len());
+        let mut with = Vec::from_iter(limit.with.iter().filter_map(|name| self.other_body_id(&others, name, id, bodies)));
+        with.push(id);
+        with.sort_unstable();
+        with.dedup();
+        for Body { name, .. } in with.iter().map(|id| &bodies[id.idx()]).filter(|body| body.elected.is_none()) {
+            let hint = format!("give `{name}` `elected`, or keep the groups' `seats` apart instead");
+            self.error_hint(&path, format!("expected elected bodies, found `{name}`, which has no elections"), hint);
+        }
+        self.check_positive(&most, "seat", Some(limit.seats_at_most), "");
+        if self.problems.len() == errors && limit.seats_at_most as usize >= with.len() {
+            let message =
+                format!("expected fewer seats than the {} bodies have for one member, found {}", with.len(), limit.seats_at_most);
+            self.error_hint(&path, message, "name more bodies in `with`, or lower `seats_at_most`");
+        }
+        Incompatibility { with, seats_at_most: limit.seats_at_most }
+    }
+
+    fn resolve_deputy(&mut self, id: BodyId, name: &str, bodies: &[Body]) -> Option<BodyId> {
+        let Body { name: own, elected, groups_in_any_version: seated, .. } = &bodies[id.idx()];
+        let path = format!("bodies.{own}.deputy");
+        let deputy = self.other_body_id(&path, name, id, bodies)?;
+        if elected.is_none() {
+            let hint = "add `elected`, or remove `deputy`: without elections, the next member of a body stands in for the first";
+            self.error_hint(&path, "expected `elected` beside `deputy`, found none", hint);
+        } else if self.is_fully_parsed && !bodies[deputy.idx()].groups_in_any_version.iter().all(|group| seated.contains(group)) {
+            let message = format!("expected every group of `{name}` to have seats in `{own}`, found one without");
+            self.error_hint(&path, message, format!("add `\"{own}\"` to the `seats` of the groups that sit in `{name}`"));
+        }
+        Some(deputy)
+    }
+
+    fn check_inactivity(&mut self, body: &Body, inactive: &Inactivity) {
+        let path = format!("bodies.{}.inactive", body.name);
+        inactive.after.into_iter().for_each(|after| _ = self.positive_ticks(&format!("{path}.after"), after));
+        if inactive.after.is_none() && inactive.asks.is_none() {
+            self.error_hint(
+                &path,
+                "expected `after`, `asks` or both, found neither",
+                "write `inactive = { after = \"1 year\" }`",
+            );
+        } else if body.elected.is_some() || body.drawn.is_some() {
+            let message = format!("expected a body in which all members sit, found `{}`, which is elected or drawn", body.name);
+            self.error_hint(&path, message, "put `inactive` on the body that its members come from, and name that in `among`");
+        } else if body.meets.is_none() && inactive.returns.is_none() {
+            let message = format!("an inactive member never returns: `{}` holds no meeting to attend", body.name);
+            self.warn(&path, message, "add `returns = \"1 per year\"`, unless the vote is lost for good");
+        }
+    }
+}
