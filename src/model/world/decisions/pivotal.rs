@@ -7,79 +7,13 @@
 use crate::event::Event;
 use crate::world::World;
 use crate::world::attention::readers::{Flags, Readers, StageAction};
+use crate::world::decisions::counterfactual_tally::Counterfactual;
 use crate::world::decisions::stage_state::NO_SEAT_RUN;
 use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
 use folkmoot_base::rules::route::{self, Ending, Judge, Stage, Step};
-use folkmoot_base::rules::{Asks, Count, Facts, GroupFacts, Side};
+use folkmoot_base::rules::{Asks, Facts, Side};
 use folkmoot_base::units::{BodyId, GroupId, PartyId, Ticks, Weight};
 use std::ops::Range;
-
-/// What is left of a stage's facts without some of those who acted.
-#[derive(Clone, Debug, Default)]
-struct Counterfactual {
-    vote_count: Count,
-    objections: Side,
-    pending_objections: Side,
-    groups: Vec<GroupFacts>,
-    /// Whether ballots are in the groups too.
-    has_group_ballots: bool,
-}
-
-impl Counterfactual {
-    fn reset_to_actual(&mut self, state: &ProposalState) {
-        self.has_group_ballots = state.stage_state.by_group;
-        self.vote_count = state.stage_state.count;
-        self.objections = state.stage_state.objections;
-        self.pending_objections = state.stage_state.pending;
-        self.groups.clear();
-        self.groups.extend_from_slice(&state.stage_state.groups);
-    }
-
-    /// Without what a reader in this run of seats did.
-    fn remove_member_act(&mut self, state: &ProposalState, p: usize, run: u32) {
-        self.subtract_act(state.readers.act[p], state.stage_state.carries(p), run);
-    }
-
-    /// Without that much of an act.
-    fn subtract_act(&mut self, act: StageAction, part: Side, run: u32) {
-        self.update_tallies(act, run, |side| {
-            side.seats -= part.seats;
-            side.weight -= part.weight;
-        });
-    }
-
-    /// As if a reader in this run had done this instead, with all that it speaks for.
-    fn add_member_act(&mut self, state: &ProposalState, p: usize, run: u32, act: StageAction) {
-        self.update_tallies(act, run, |side| *side = *side + state.stage_state.carries(p));
-    }
-
-    /// The sums that an act goes into.
-    fn update_tallies(&mut self, act: StageAction, run: u32, change: impl Fn(&mut Side)) {
-        if self.has_group_ballots {
-            let group = &mut self.groups[run as usize];
-            match act {
-                StageAction::Yes => change(&mut group.approvals),
-                StageAction::No | StageAction::Veto | StageAction::Abstain => change(&mut group.refusals),
-                StageAction::None | StageAction::Judged | StageAction::Stands => {}
-            }
-        }
-        match act {
-            StageAction::None => {}
-            StageAction::Yes => change(&mut self.vote_count.yes),
-            StageAction::No => change(&mut self.vote_count.no),
-            StageAction::Abstain => change(&mut self.vote_count.abstain),
-            StageAction::Veto => {
-                change(&mut self.vote_count.no);
-                change(&mut self.objections);
-            }
-            StageAction::Judged => change(&mut self.pending_objections),
-            StageAction::Stands => {
-                change(&mut self.objections);
-                change(&mut self.groups[run as usize].objections);
-            }
-        }
-    }
-}
 
 /// What the seats of one run did, by act: in one walk over them, so that single seats are looked at only where one may count.
 #[derive(Clone, Copy, Debug)]
@@ -364,29 +298,5 @@ impl World<'_> {
                 events.push(Event::AdversaryDecisive(proposal));
             }
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::scenario::Scenario;
-    use crate::world::decisions::stage_state::DelegatedWeight;
-    use folkmoot_base::units::ProposalId;
-
-    #[test]
-    fn whoever_speaks_for_others_takes_their_votes_along() {
-        let scenario = Scenario::load("../../scenarios/partnership.toml").expect("a shipped scenario");
-        let mut state = ProposalState::new(ProposalId(0), &scenario);
-        let ten = Side { seats: 10, weight: Weight(10) };
-        state.stage_state.mandates = vec![DelegatedWeight { side: ten, spoken_for: false }; 2];
-        state.readers.act[0] = StageAction::Yes;
-        state.stage_state.count.yes = Side { seats: 19, weight: Weight(19) };
-        state.stage_state.count.no = Side { seats: 7, weight: Weight(7) };
-        let mut without = Counterfactual::default();
-        without.reset_to_actual(&state);
-        without.remove_member_act(&state, 0, 0);
-        without.add_member_act(&state, 0, 0, StageAction::No);
-        assert_eq!([without.vote_count.yes.weight, without.vote_count.no.weight], [Weight(9), Weight(17)]);
     }
 }
