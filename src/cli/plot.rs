@@ -1,11 +1,11 @@
-//! `folkmoot plot`: draws plots from the tables of a result folder.
+//! `folkmoot plot`: draws plots from the tables of a result folder, or compares the rule sets of several.
 
 use super::command_line::Line;
 use super::{Failure, Output, messages, result_folders};
-use crate::folder::Kind;
-use crate::report::{PlotReport, SkippedPlot, plot_data};
+use crate::folder::{Kind, leave, refuse_results};
+use crate::report::{PlotReport, SkippedPlot, plot_data, rule_set_plots};
 use crate::tables::Tables;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
@@ -16,6 +16,10 @@ Examples:
   folkmoot plot grid --kind map,front --metric harm_passed_share,delay_p90_days
   folkmoot plot grid --by window --kind ribbon,ecdf
   folkmoot plot grid --front decisions_per_month:up,power_imbalance:down
+  folkmoot new partnership
+  folkmoot run partnership.toml --replicates 20 --out attacked
+  folkmoot run partnership.toml --replicates 20 --honest --out honest
+  folkmoot plot attacked honest --out both   power, and power against throughput
 
 Kinds:
   map        a heat map of two levers; framed cells are not significantly worse than the best
@@ -27,19 +31,33 @@ Kinds:
   time       a time series for each setting; needs `report_every` in the experiment
 
 Plots are drawn from the result tables alone and written to DIR/plots as SVG and PNG, replacing existing
-files. The title states the finding and the caption describes the data. --front names two metrics, each with
-:up or :down if columns.csv gives no direction; the default is throughput against power balance.
+files. The title states the finding and the caption describes the data. Map, ribbon, multiples and intervals
+show the same means, so without --kind at most one is drawn. Metrics that do not fit on a page are left out.
+--front names two metrics, each with :up or :down if columns.csv gives no direction; the default is
+throughput against power balance.
+
+Given up to 16 folders written by `run`, or --out, it compares their rule sets: plots/power shows money
+given, formal power and decisions swung on one scale, and plots/front power balance against value delivered.
 
 With --json one object: {written: [path], titles: [text], skipped: [{kind, needs, found}]};
 or {error: {place, found, expected, hint}}.";
 
-/// Draw plots from the tables of a result folder
+/// The options that apply to one folder only.
+const SWEEP_OPTIONS: [&str; 5] = ["kinds", "metrics", "by", "front", "worlds"];
+
+/// Draw plots from the tables of one or more result folders
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
     /// The result folder
     #[arg(value_name = "DIR")]
     folder: PathBuf,
+    /// Further folders written by `run`, to compare their rule sets
+    #[arg(value_name = "DIR", conflicts_with_all = SWEEP_OPTIONS)]
+    others: Vec<PathBuf>,
+    /// Folder for the plots that compare rule sets [default: output/rule_sets]
+    #[arg(long, value_name = "DIR", conflicts_with_all = SWEEP_OPTIONS)]
+    out: Option<PathBuf>,
     /// Kinds of plot [default: all that fit the design]
     #[arg(long = "kind", value_name = "KIND,...", value_delimiter = ',', value_parser = parse_plot_kind)]
     kinds: Vec<Kind>,
@@ -71,9 +89,14 @@ fn parse_plot_kind(text: &str) -> Result<Kind, String> {
 /// When it is no finished result folder, an axis or a metric is not there, a kind that was asked for does not fit, or the disk
 /// refuses.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+    if !args.others.is_empty() || args.out.is_some() {
+        return compare_folders(args, args.out.as_deref().unwrap_or(Path::new("output/rule_sets")));
+    }
     let tables = result_folders::open_tables(&args.folder, &args.worlds)?;
     let data = plot_data(&tables, &args.metrics, &args.by, args.front.as_deref(), reproducing_command(args, &tables))?;
-    let mut report = PlotReport::new(&data, &args.kinds, &args.folder)?;
+    let is_default = args.metrics.is_empty() && args.by.is_empty() && args.worlds.is_empty();
+    let levers = Some("levers").filter(|_| is_default && args.folder.join("plots/levers.svg").exists());
+    let mut report = PlotReport::without_duplicates(&data, &args.kinds, &args.folder, levers)?;
     let to_files = |(kind, drawn): (Kind, _)| result_folders::plot_files(&format!("plots/{}", kind.word()), drawn);
     let files: Vec<_> = report.drawings.drain(..).flat_map(to_files).collect();
     let is_written = result_folders::write_derived(&args.folder, &files, true);
@@ -83,6 +106,26 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     for SkippedPlot { kind, needs, found } in report.skipped.iter().filter(|_| !args.json) {
         messages::say(&format!("not drawn: {kind}, which needs {needs}; found {found}"));
     }
+    Ok(ExitCode::SUCCESS)
+}
+
+/// Draws the plots that compare the rule sets of all folders, and writes them into `out`.
+fn compare_folders(args: &Args, out: &Path) -> Result<ExitCode, Failure> {
+    refuse_results(out)?;
+    let open = |folder| Ok((folder, result_folders::open_tables(PathBuf::as_path(folder), &[])?));
+    let folders = [&args.folder].into_iter().chain(&args.others).map(open).collect::<Result<Vec<_>, Failure>>()?;
+    let command = Line::new("plot").words(folders.iter().map(|(_, tables)| result_folders::default_folder(&tables.about.name))).0;
+    let (mut report, mut files) = (PlotReport::default(), Vec::new());
+    for (stem, picture) in rule_set_plots(&folders, &command)? {
+        let drawing = picture.draw()?;
+        report.titles.push(drawing.title());
+        files.extend(result_folders::plot_files(&format!("plots/{stem}"), Ok(drawing)));
+    }
+    let delivery = leave(out, &files, true)?;
+    result_folders::report_set_aside(&delivery.aside);
+    report.written = delivery.written.iter().map(|path| path.display().to_string()).collect();
+    Output::new(args.json, || report.titles.join("\n") + "\n", || &report).print()?;
+    messages::say(&format!("written: {}", report.written.join(", ")));
     Ok(ExitCode::SUCCESS)
 }
 

@@ -4,7 +4,7 @@
 //!
 //! | command | result |
 //! |---|---|
-//! | `brief` | see [`brief`] |
+//! | `brief` | [`brief::BriefReport`] |
 //! | `check` | [`check::CheckReport`]; with `--dead`, [`check::InertParametersReport`] |
 //! | `compare` | [`CompareReport`] |
 //! | `discover` | [`DiscoveryReport`] |
@@ -33,6 +33,7 @@ pub mod explain;
 pub(crate) mod json;
 pub(crate) mod number_format;
 mod plot;
+mod rule_set_plots;
 pub mod power;
 pub mod replay;
 pub(crate) mod rule_changes;
@@ -51,6 +52,7 @@ pub mod verify;
 pub use compare::{CompareReport, compared_metrics};
 pub use discovery::DiscoveryReport;
 pub use plot::{PlotReport, SkippedPlot, plot_data};
+pub(crate) use rule_set_plots::rule_set_plots;
 pub use rule_changes::{RuleChangeReport, rule_change_metrics};
 pub use run::RunReport;
 pub use sensitivity::SensitivityReport;

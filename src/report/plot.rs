@@ -3,8 +3,8 @@
 use super::number_format::{distinct, prefixed};
 use super::{invalid, selection};
 use crate::error::Error;
-use crate::export::survey::{Front, Lever, Response, SAMPLED, Survey, Trend, shown_settings};
-use crate::export::{Drawing, Head};
+use crate::export::survey::{Front, Lever, Response, SAMPLED, Survey, Trend, shown_settings, value_label};
+use crate::export::{Drawing, Head, RuleSetSummary};
 use crate::folder::Kind;
 use crate::metrics::{BEGAN_DAY_OF, Milestone};
 use crate::stats::quantile;
@@ -38,19 +38,39 @@ pub struct SkippedPlot {
 }
 
 impl PlotReport {
-    /// Draws the given kinds of plot, or all that fit if none is given. `folder` names the results in errors.
+    /// Draws the given kinds of plot, or all that fit and differ if none is given. `folder` names the results in errors.
     ///
     /// # Errors
     /// When a given kind does not fit the design, or no kind does.
     pub fn new(survey: &Survey, kinds: &[Kind], folder: &Path) -> Result<Self, Error> {
+        Self::without_duplicates(survey, kinds, folder, None)
+    }
+
+    /// As [`PlotReport::new`]; `means_shown_in` is the stem of a plot in the folder that already shows the mean of each setting.
+    pub(crate) fn without_duplicates(
+        survey: &Survey,
+        kinds: &[Kind],
+        folder: &Path,
+        means_shown_in: Option<&str>,
+    ) -> Result<Self, Error> {
         let misfit = |kind: Kind| {
             let hint =
                 "`--by PATH,...` chooses the levers to group by; without `--kind`, every plot that fits the design is drawn";
             Err(invalid(&format!("{} of {}", kind.word(), folder.display()), &survey.lacks(kind), kind.needs(), hint))
         };
         let mut report = PlotReport::default();
-        for &kind in if kinds.is_empty() { &Kind::ALL } else { kinds } {
+        let (of_means, mut shown_in) = (survey.kinds_of_means(), means_shown_in);
+        let all: Vec<Kind> = of_means.into_iter().chain(Kind::ALL.into_iter().filter(|kind| !of_means.contains(kind))).collect();
+        for &kind in if kinds.is_empty() { &all } else { kinds } {
             if let Some(drawn) = survey.draw(kind).transpose() {
+                if kinds.is_empty() && of_means.contains(&kind) {
+                    if let Some(stem) = shown_in {
+                        let found = format!("the same means in plots/{stem}.svg");
+                        report.skipped.push(SkippedPlot { kind: kind.word(), needs: "to be named in `--kind`", found });
+                        continue;
+                    }
+                    shown_in = Some(kind.word());
+                }
                 report.titles.extend(drawn.as_ref().ok().map(Drawing::title));
                 report.drawings.push((kind, drawn));
             } else if kinds.is_empty() {
@@ -59,7 +79,8 @@ impl PlotReport {
                 return misfit(kind);
             }
         }
-        if report.titles.is_empty() && !report.skipped.is_empty() { misfit(Kind::Intervals) } else { Ok(report) }
+        let is_empty = report.titles.is_empty() && means_shown_in.is_none();
+        if is_empty && !report.skipped.is_empty() { misfit(Kind::Intervals) } else { Ok(report) }
     }
 }
 
@@ -81,6 +102,7 @@ pub fn plot_data(
     let settings = &selection::group_settings(tables, by)?;
     let (metrics, pair) = (selection::select_metrics(tables, metrics)?, pareto_metrics(tables, front)?);
     let all = distinct(metrics.iter().copied().chain(pair.into_iter().flatten().map(|(metric, _)| metric)));
+    let rule_sets = if front.is_none() { named_rule_sets(tables, settings)? } else { Vec::new() };
     let values = tables.values(&all)?;
     let mut responses: Vec<Response> =
         all.iter().zip(&values).map(|(metric, values)| metric_response(tables, settings, *metric, values)).collect();
@@ -111,7 +133,27 @@ pub fn plot_data(
         metrics: responses,
         front,
         timelines,
+        rule_sets,
     })
+}
+
+/// Returns the settings as rule sets if they are a few words on one axis and have power balance and throughput; else nothing.
+fn named_rule_sets(tables: &Tables, settings: &Settings) -> Result<Vec<RuleSetSummary>, Error> {
+    let [axis] = settings.by.as_slice() else { return Ok(Vec::new()) };
+    let has_metrics = [RuleSetSummary::BALANCE, RuleSetSummary::THROUGHPUT].iter().all(|id| tables.metric(id).is_some());
+    if !has_metrics || tables.axes[*axis].is_numeric() || !(2..=RuleSetSummary::MAX_PER_PLOT).contains(&settings.len()) {
+        return Ok(Vec::new());
+    }
+    let used: Vec<usize> = (0..tables.metrics.len()).filter(|&metric| RuleSetSummary::uses(&tables.metrics[metric].id)).collect();
+    let values = tables.values(&used)?;
+    let responses: Vec<Response> =
+        used.iter().zip(&values).map(|(metric, values)| metric_response(tables, settings, *metric, values)).collect();
+    let lever = &tables.axes[*axis].name;
+    let rule_set = |(setting, cells): (usize, Vec<String>)| {
+        let metrics = responses.iter().filter_map(|seen| Some((seen.measure.id.clone(), seen.sights[setting].summary?)));
+        RuleSetSummary::of_setting(&value_label(lever, &cells[0]), &tables.about.names, metrics.collect())
+    };
+    Ok(shown_settings(&settings.cells).into_iter().enumerate().map(rule_set).collect())
 }
 
 /// Reads, for each setting, when its changes began.
@@ -169,9 +211,9 @@ fn axis_trends(tables: &Tables, metric: usize, values: &[Option<f64>]) -> Vec<Tr
 type Objective = (usize, bool);
 
 /// Candidates for the default axes of the front: throughput and power balance.
-const DEFAULT_PARETO_METRICS: [[&str; 3]; 2] = [
-    ["decisions_per_month", "delivered_value_per_month", "delay_median_days"],
-    ["power_imbalance", "decisive_share_top", "harm_passed_share"],
+const DEFAULT_PARETO_METRICS: [&[&str]; 2] = [
+    &["decisions_per_month", "delivered_value_per_month", "delay_median_days"],
+    &[RuleSetSummary::BALANCE, "power_imbalance", "decisive_share_top", "harm_passed_share"],
 ];
 
 /// The metrics of the front; `None` if none is named and the tables lack the default ones.

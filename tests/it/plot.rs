@@ -59,14 +59,14 @@ fn whatever_fits_is_drawn_with_its_finding_as_title() {
     let place = grid();
     let found = drawn(&place, &["--metric", "harm_passed_share,decisions_per_month"]);
     let skipped: Vec<&str> = found["skipped"].as_array().into_iter().flatten().filter_map(|one| one["kind"].as_str()).collect();
-    assert_eq!(skipped, ["ribbon", "ecdf", "time"]);
-    assert_eq!(found["written"].as_array().map(Vec::len), Some(8));
+    assert_eq!(skipped, ["ribbon", "intervals", "multiples", "ecdf", "time"]);
+    assert_eq!(found["written"].as_array().map(Vec::len), Some(4));
     for (kind, told) in [
         ("map", "Harmful proposals passed: lowest with seats = 1, whatever window"),
         ("multiples", "Harmful proposals passed: lowest with seats = 1, whatever window"),
         ("front", "Window = 1 days, seats = 1 beats all others in decisions a month and harmful proposals passed"),
     ] {
-        let front = ["--front", "decisions_per_month,harm_passed_share"];
+        let front = ["--front", "decisions_per_month,harm_passed_share", "--kind", kind];
         drawn(&place, &[&["--metric", "harm_passed_share,decisions_per_month"], &front[..]].concat());
         assert_eq!(title(&place, kind), told);
     }
@@ -94,7 +94,7 @@ fn luck_is_not_drawn_as_a_finding() {
     let same: String = (0..6).map(|row| format!("p{},{},{}\n", row % 2, row / 2, (row * 5 + row / 2) % 3)).collect();
     let place = table("point,rule\np0,old\np1,new\n", &format!("point,replicate,harm_passed_share\n{same}"));
     drawn(&place, &["--kind", "intervals"]);
-    assert_eq!(title(&place, "intervals"), "Harmful proposals passed: no setting of 2 can be told from the others");
+    assert_eq!(title(&place, "intervals"), "Harmful proposals passed: no significant difference between the 2 settings");
 }
 
 #[cfg(feature = "plots")]

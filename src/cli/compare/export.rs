@@ -1,10 +1,10 @@
-//! The two tables and the plot of `compare --out`.
+//! The two tables and the plots of `compare --out`.
 
 use super::verdict::{format_difference, is_significant};
 use crate::cli::Output;
 use crate::cli::number_format::{difference_suffix, header_row};
 use crate::experiment::compare::{Change, Contrast, Pair, contrasts};
-use crate::export::{Chart, Effect, Picture};
+use crate::export::{Chart, Effect, Picture, RuleSetSummary};
 use crate::folder::{csv_table, stems};
 use crate::metrics::WAIT_OF_KIND;
 use crate::report::CompareReport;
@@ -22,7 +22,19 @@ pub fn attach_files<'r>(output: Output<'r>, report: &'r CompareReport, command: 
     let output = output.file(CONTRASTS, contrasts(&report.comparison, &names)).file(CHANGES_FILE, changes_table(report));
     let stems = stems("contrasts", report.comparison.pairs.iter().map(|pair| report.labels(pair).to_vec()));
     let plots = report.comparison.pairs.iter().zip(stems);
-    plots.fold(output, |output, (pair, stem)| output.picture(&stem, contrast_plot(report, pair, command)))
+    let output = plots.fold(output, |output, (pair, stem)| output.picture(&stem, contrast_plot(report, pair, command)));
+    rule_set_plots(report, command).into_iter().fold(output, |output, (stem, picture)| output.picture(stem, picture))
+}
+
+/// Returns the plots of power and throughput, if the comparison measured power.
+fn rule_set_plots<'t>(report: &CompareReport, command: &'t str) -> Vec<(&'static str, Picture<'t>)> {
+    if !(1..=RuleSetSummary::MAX_PER_PLOT).contains(&report.comparison.balances.len()) {
+        return Vec::new();
+    }
+    let variants = report.variants.iter().zip(&report.comparison.summaries);
+    let sets = variants.map(|(variant, metrics)| RuleSetSummary::new(&variant.title(), &variant.scenario, metrics.clone()));
+    let note = format!("Runs of each rule set: {}, seed {}.", report.replicates, report.variants[0].scenario.seed);
+    Picture::of_rule_sets(&sets.collect::<Vec<RuleSetSummary>>(), &note, command)
 }
 
 /// The most differences that fit in a plot.

@@ -10,9 +10,9 @@
 use super::text;
 use crate::cli::{Failure, Output, default_args, discover, messages, plot, plot_option, run_options, sensitivity, summarize};
 use crate::experiment::sweep::{SweepRequest, SweepResults};
-use crate::export::Plots;
 use crate::export::survey::SAMPLED;
 use crate::export::sweep::SweepSummary;
+use crate::export::{Plots, RuleSetSummary};
 use crate::folder::{Kind, Mode};
 use crate::metrics::Unit;
 use crate::plan::Plan;
@@ -82,7 +82,10 @@ fn analyse(plan: &Plan, summary: &SweepSummary, finished: &SweepResults, folder:
         _ => None,
     };
     let over_time = (!plan.dated.is_empty() && summary.settings.len() <= MAX_PANELS).then_some(Kind::Time);
-    for kind in picture.into_iter().chain(over_time).filter(|_| plot_option::chosen_plots() != Plots::None) {
+    let reports = |id: &&str| plan.column(id).is_some_and(|column| plan.reported.contains(&column));
+    let has_front = [RuleSetSummary::BALANCE, RuleSetSummary::THROUGHPUT].iter().all(reports);
+    let front = (has_front && (2..=SAMPLED).contains(&summary.settings.len())).then_some(Kind::Front);
+    for kind in picture.into_iter().chain(front).chain(over_time).filter(|_| plot_option::chosen_plots() != Plots::None) {
         plot::run(&default_args(["--kind", kind.word()], folder)).map(drop).or_else(warn_if_invalid_input)?;
     }
     let mut texts = Vec::new();

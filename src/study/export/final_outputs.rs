@@ -26,6 +26,7 @@ pub fn finish(ending: &Ending, rows: &Rows, order: &[u32]) -> Result<(Vec<Findin
             group.iter().zip(&mut columns).for_each(|(values, column)| kept.keep(&column.id, values));
         })?;
         let story = super::plot::Story::new(&plan.base, command, (rows.counts(), &kept), (&findings, &spreads));
+        let story = story.with_stages(stages::read(folder)?);
         super::plot::write_all(folder, &story, threads, plots).err()
     };
     #[cfg(not(feature = "plots"))]

@@ -10,6 +10,7 @@ mod final_outputs;
 mod plot;
 mod plot_data;
 mod plot_formats;
+mod rule_set;
 pub mod survey;
 pub mod sweep;
 
@@ -19,3 +20,4 @@ pub use plot_data::{
     Bar, BarEnd, Beside, Chart, Dot, Effect, Head, Influence, Peel, Picture, Plane, Ranking, Region, Side, Spot, Track,
 };
 pub use plot_formats::Plots;
+pub use rule_set::RuleSetSummary;

@@ -1,5 +1,6 @@
 //! The data for plots that a user requests.
 
+use super::RuleSetSummary;
 use folkmoot_base::power::Estimate;
 
 /// What stands above and below every picture of a folder.
@@ -30,6 +31,15 @@ pub struct Picture<'s> {
     pub drawn: Chart<'s>,
 }
 
+impl<'s> Picture<'s> {
+    /// Returns the plots that compare rule sets, with their file stems: `power`, and for two or more also `front`.
+    pub fn of_rule_sets(sets: &[RuleSetSummary], note: &str, command: &'s str) -> Vec<(&'static str, Picture<'s>)> {
+        let picture = |drawn| Picture { title: String::new(), question: String::new(), note: note.to_owned(), command, drawn };
+        let front = (sets.len() > 1).then(|| ("front", picture(Chart::PowerAndThroughput(sets.to_vec()))));
+        [("power", picture(Chart::Power(sets.to_vec())))].into_iter().chain(front).collect()
+    }
+}
+
 /// What is drawn.
 #[derive(Clone, Debug)]
 pub enum Chart<'s> {
@@ -47,6 +57,10 @@ pub enum Chart<'s> {
     Tornadoes(Vec<Ranking<Bar>>),
     /// The same rule sets in panels side by side.
     Planes(Vec<Plane>),
+    /// Power by group, for rule sets side by side. The title is derived from the data.
+    Power(Vec<RuleSetSummary>),
+    /// Power balance against throughput, a point per rule set. The title is derived from the data.
+    PowerAndThroughput(Vec<RuleSetSummary>),
 }
 
 /// Rule sets by two numbers, the upright one in percent.

@@ -4,15 +4,16 @@
 //! plotters rounds every SVG coordinate to a whole unit, which makes curves visibly stepped. So everything is drawn ten times
 //! as large and the view box scales it down.
 
+use super::axis::Frame;
 use super::dashes::strokes;
-use super::style::{Font, Ink, LEADING, LineStyle, MARGIN, WHITE};
+use super::style::{Font, Ink, LEADING, LineStyle, MARGIN, MAX_HEIGHT, WHITE};
 use crate::error::Error;
 use folkmoot_base::format;
 use folkmoot_base::text::{shortened, visible, visible_lines};
 use plotters::coord::Shift;
 use plotters::prelude::{
-    Circle, DrawingArea, FontStyle, IntoDrawingArea, IntoFont, PathElement, Polygon, Rectangle, SVGBackend, ShapeStyle, Text,
-    TextStyle,
+    Circle, DrawingArea, DrawingAreaErrorKind, FontStyle, IntoDrawingArea, IntoFont, PathElement, Polygon, Rectangle, SVGBackend,
+    ShapeStyle, Text, TextStyle,
 };
 use plotters::style::text_anchor::{HPos, Pos, VPos};
 use plotters::style::{Color, RGBAColor};
@@ -20,7 +21,7 @@ use std::fmt::Display;
 use std::sync::Once;
 
 /// Units of the SVG per point.
-const SCALE: f64 = 10.0;
+pub const SCALE: f64 = 10.0;
 
 /// plotters writes this part of a font's size into the file.
 const FONT_SIZE_FACTOR: f64 = 1.0 / 1.24;
@@ -75,6 +76,26 @@ pub fn render_svg(size: (f64, f64), title: &str, text: &str, draw: impl FnOnce(&
     wrong.map_or_else(|| Ok(finish_svg(&svg, size, units, title, text)), |what| Err(Error::Picture(what)))
 }
 
+/// Returns whether an SVG from [`render_svg`] fits on a page.
+pub fn fits_page(svg: &str) -> bool {
+    let height = svg.split_once("height=\"").and_then(|(_, rest)| rest.split_once('"')?.0.parse::<f64>().ok());
+    height.is_some_and(|height| height <= MAX_HEIGHT)
+}
+
+/// Returns the first of ever shorter versions of a plot that fits on a page, or else the last.
+///
+/// # Errors
+/// When a version cannot be drawn.
+pub fn first_fitting(versions: impl Iterator<Item = Result<String, Error>>) -> Result<Option<String>, Error> {
+    let mut last = None;
+    for version in versions {
+        if fits_page(last.insert(version?)) {
+            break;
+        }
+    }
+    Ok(last)
+}
+
 /// Gives the SVG its printed size and its words for a screen reader.
 fn finish_svg(svg: &str, size: (f64, f64), units: (u32, u32), title: &str, text: &str) -> String {
     let old = format!("width=\"{}\" height=\"{}\"", units.0, units.1);
@@ -97,13 +118,22 @@ fn register_fonts() {
     });
 }
 
-impl Canvas<'_> {
+impl<'b> Canvas<'b> {
+    /// Lets plotters draw a chart in a part of the sheet, in units of the SVG.
+    pub fn draw_chart(
+        &mut self,
+        frame: Frame,
+        draw: impl FnOnce(&DrawingArea<SVGBackend<'b>, Shift>) -> Result<(), DrawingAreaErrorKind<std::io::Error>>,
+    ) {
+        let size = to_svg_units((frame.right - frame.left, frame.bottom - frame.top));
+        let drawn = draw(&self.area.clone().shrink(to_svg_units((frame.left, frame.top)), size));
+        self.record_error(drawn);
+    }
+
     /// A line through points.
     pub fn line(&mut self, points: &[(f64, f64)], width: f64, ink: Ink) {
-        let stroke_width = (width * SCALE) as u32;
         let points: Vec<(i32, i32)> = points.iter().map(|&point| to_svg_units(point)).collect();
-        let style = ShapeStyle { color: to_rgba(ink), filled: false, stroke_width };
-        self.record_error(self.area.draw(&PathElement::new(points, style)));
+        self.record_error(self.area.draw(&PathElement::new(points, line_style(width, ink))));
     }
 
     /// The same with gaps: `dash` holds the lengths of strokes and gaps in turn.
@@ -213,7 +243,8 @@ fn break_word(word: &str, width: f64, look: Font) -> Vec<String> {
     parts
 }
 
-fn text_style(look: Font) -> TextStyle<'static> {
+/// Converts a font for plotters.
+pub fn text_style(look: Font) -> TextStyle<'static> {
     let weight = if look.bold { FontStyle::Bold } else { FontStyle::Normal };
     let font = ("sans-serif", look.size * SCALE / FONT_SIZE_FACTOR, weight).into_font();
     TextStyle { color: to_rgba(look.ink).to_backend_color(), ..TextStyle::from(font) }
@@ -227,7 +258,13 @@ fn to_rgba(ink: Ink) -> RGBAColor {
     RGBAColor(ink.0, ink.1, ink.2, ink.3)
 }
 
-fn fill_style(ink: Ink) -> ShapeStyle {
+/// Returns the style of a line for plotters.
+pub fn line_style(width: f64, ink: Ink) -> ShapeStyle {
+    ShapeStyle { color: to_rgba(ink), filled: false, stroke_width: (width * SCALE) as u32 }
+}
+
+/// Returns the style of a filled shape for plotters.
+pub fn fill_style(ink: Ink) -> ShapeStyle {
     ShapeStyle { color: to_rgba(ink), filled: true, stroke_width: 0 }
 }
 

@@ -25,7 +25,7 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
     let dots = if is_capped { format!("the first {} runs", error_rates::DOTS) } else { "runs".to_owned() };
     Page {
         finding: titles::errors(story),
-        subject: "delays and both errors",
+        subject: "waits and wrong decisions",
         signs: Vec::new(),
         notes: format!(
             "Dots are {dots}. Red: mean over runs with its 95 % interval, also in brackets. Shares leave out what was submitted \

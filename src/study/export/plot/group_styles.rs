@@ -1,17 +1,16 @@
-//! Chooses which groups get their own line in a plot, and its style across panels.
+//! Chooses which groups get their own line in a plot, and its style.
 
 use super::style::{LINE_STYLES, LineStyle};
 
-/// A look for each group that has one, in the order of the groups; `weights` says how much each group matters in the picture.
-///
-/// Groups that matter nothing get none. If there are more others than looks, those that matter most get one.
+/// The most groups that get their own line style; more lines could not be followed.
+const MAX_STYLED: usize = 3;
+
+/// Returns a style for each of the groups with the greatest positive weights, the first style for the greatest.
 pub fn assign_line_styles(weights: &[f64]) -> Vec<Option<LineStyle>> {
-    let mut shown: Vec<usize> = (0..weights.len()).filter(|&idx| weights[idx] > 0.0).collect();
-    if shown.len() > LINE_STYLES.len() {
-        shown = top_indices(weights, LINE_STYLES.len() - 1);
-    }
+    let mut shown = top_indices(weights, MAX_STYLED);
+    shown.sort_by(|&a, &b| weights[b].total_cmp(&weights[a]));
     let mut looks = vec![None; weights.len()];
-    shown.into_iter().zip(LINE_STYLES).for_each(|(idx, look)| looks[idx] = Some(look));
+    shown.into_iter().filter(|&idx| weights[idx] > 0.0).zip(LINE_STYLES).for_each(|(idx, look)| looks[idx] = Some(look));
     looks
 }
 
@@ -29,14 +28,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_groups_that_matter_most_get_a_look_in_the_order_of_the_scenario() {
-        assert_eq!(assign_line_styles(&[0.2, 0.0, 0.8]), [Some(LINE_STYLES[0]), None, Some(LINE_STYLES[1])]);
-        let twelve: Vec<f64> = (0..12).map(|idx| f64::from((idx * 5) % 12)).collect();
-        let looks = assign_line_styles(&twelve);
-        assert_eq!(looks.iter().flatten().count(), LINE_STYLES.len() - 1);
-        let least_shown = (0..12).filter(|&idx| looks[idx].is_some()).map(|idx| twelve[idx]).fold(99.0, f64::min);
-        assert!((0..12).all(|idx| looks[idx].is_some() || twelve[idx] < least_shown));
-        assert_eq!(assign_line_styles(&[1.0; 8]).iter().flatten().count(), 8);
+    fn the_groups_that_matter_most_get_a_style_in_that_order() {
+        let [first, second, third] = [0, 1, 2].map(|at| Some(LINE_STYLES[at]));
+        assert_eq!(assign_line_styles(&[0.2, 0.0, 0.8]), [second, None, first]);
+        assert_eq!(assign_line_styles(&[0.1, 0.3, 0.2, 0.4]), [None, second, third, first]);
         assert_eq!(assign_line_styles(&[]), []);
     }
 }

@@ -15,7 +15,7 @@ use folkmoot_base::stats::Summary;
 
 /// Most things that are drawn, and the height of each.
 pub const MAX_ROWS: usize = 12;
-const ROW_HEIGHT: f64 = 24.0;
+const ROW_HEIGHT: f64 = 22.0;
 
 /// One of the things.
 pub struct Span {

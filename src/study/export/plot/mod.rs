@@ -6,13 +6,17 @@
 //! ```text
 //!   power  throughput  delay_and_errors  money  people                one file per plot
 //!   survey  effects  prim_boxes  sensitivity  tornado                 the same for sweeps, comparisons and analyses
+//!   power_and_throughput                                              several rule sets
 //!   scenario_page  multi_scenario_page  panel  legend                 shared layout
 //!   lines  ribbon  small_multiples  interval_rows  trend  phases      kinds of panel
+//!   power_bars  stage_flow
+//!   chart  point_labels                                               charts of plotters
 //!   over_time  axis  labels  dashes  canvas  style  png               how they are drawn
 //! ```
 
 mod axis;
 mod canvas;
+mod chart;
 mod dashes;
 mod delay_and_errors;
 mod delays;
@@ -31,7 +35,10 @@ mod panel;
 mod people;
 mod phases;
 mod png;
+mod point_labels;
 mod power;
+mod power_and_throughput;
+mod power_bars;
 mod prim_boxes;
 mod ribbon;
 mod routes;
@@ -40,6 +47,7 @@ mod scatter;
 mod scenario_page;
 mod sensitivity;
 mod small_multiples;
+mod stage_flow;
 mod style;
 pub mod survey;
 #[cfg(test)]
@@ -56,7 +64,7 @@ pub use run_data::{RunValues, Story};
 
 use self::scenario_page::Page;
 use super::survey::Survey;
-use super::{Chart, Picture, Plots};
+use super::{Chart, Head, Picture, Plots};
 use crate::error::Error;
 use crate::folder::Folder;
 use rayon::ThreadPool;
@@ -67,7 +75,15 @@ use rayon::prelude::*;
 /// # Errors
 /// When it cannot be drawn.
 pub fn draw(picture: &Picture) -> Result<String, Error> {
+    let head = || Head {
+        name: picture.title.clone(),
+        question: picture.question.clone(),
+        basis: picture.note.clone(),
+        command: picture.command.to_owned(),
+    };
     match &picture.drawn {
+        Chart::Power(sets) => scenario_page::draw(&head(), power::side_by_side(sets)),
+        Chart::PowerAndThroughput(sets) => scenario_page::draw(&head(), power_and_throughput::page(sets)),
         Chart::Seats(dots) => weight_and_power::draw(picture, dots),
         Chart::Effects(effects) => effects::draw(picture, effects),
         Chart::Boxes(boxes) => prim_boxes::draw(picture, boxes),
@@ -132,13 +148,14 @@ mod tests {
 
     #[test]
     fn pictures_are_drawn_of_few_and_many_groups_and_of_no_one_and_many_runs() {
-        for (groups, runs, money) in [(1, 40, true), (7, 40, true), (12, 40, true), (20, 1, false), (5, 0, false)] {
+        for (groups, runs, money) in [(1, 40, true), (7, 40, true), (12, 40, true), (40, 1, false), (5, 0, false)] {
             let (scenario, counts) = (test_data::with_groups(groups), Counts { ok: runs, ..Counts::default() });
             let (kept, findings, spreads) = test_data::found(&scenario, runs, money);
             let story = Story::new(&scenario, "folkmoot run x.toml --seed 7", (counts, &kept), (&findings, &spreads));
             for (name, of) in RUN_PLOTS {
                 let svg = scenario_page::draw(&story.head(), of(&story)).unwrap_or_else(|error| panic!("{name}: {error}"));
                 assert!(svg.contains("invented: ") && svg.contains("--seed 7") && !svg.contains("NaN"), "{name}");
+                assert!(canvas::fits_page(&svg), "{name} of {groups} groups");
                 let dots = png::from_svg(&svg).unwrap_or_else(|error| panic!("{name}: {error}"));
                 assert!(dots.starts_with(b"\x89PNG"));
             }

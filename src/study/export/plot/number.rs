@@ -40,6 +40,17 @@ pub fn with_places(value: f64, places: usize) -> String {
     typeset(&format::fixed(value, places))
 }
 
+/// Formats a share as every command does, without a line break in it.
+pub fn percent(share: f64) -> String {
+    typeset(&format::whole_percent(share))
+}
+
+/// Formats a duration: `1 day`, `3.5 days`.
+pub fn days(days: f64) -> String {
+    let number = format::short(days);
+    typeset(&format!("{number} day{}", if number == "1" { "" } else { "s" }))
+}
+
 /// An amount of money, major units, in about three digits.
 pub fn amount(value: f64) -> String {
     if value.abs() >= 9.995e6 {

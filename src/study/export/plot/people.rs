@@ -5,16 +5,12 @@ use super::canvas::Canvas;
 use super::group_styles::top_indices;
 use super::interval_rows::{self, Span, ValueAxis};
 use super::number::Notation;
-use super::panel::{self, Y_MARGIN, add_heading};
+use super::panel::{self, add_heading};
 use super::scenario_page::Page;
 use super::small_multiples::{self, Multiple};
 use super::style::{BLUE, RED};
-use super::{Story, legend, ribbon, titles};
-use crate::folder::Date;
+use super::{Story, legend, titles};
 use folkmoot_base::stats::Summary;
-
-/// Height of the panel over time.
-const PLOT_HEIGHT: f64 = 90.0;
 
 const SATISFACTION_METRIC: &str = "satisfaction";
 const EXITS_METRIC: &str = "exits";
@@ -30,18 +26,16 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
         subject: "how people fare, and who leaves",
         signs: legend::ALL.to_vec(),
         notes: caption_notes(n_groups),
-        rows: [small_multiples::height(multiples.len()), PLOT_HEIGHT, interval_rows::height(n_groups)].map(panel::row).to_vec(),
+        rows: [small_multiples::height(multiples.len()), interval_rows::height(n_groups)].map(panel::row).to_vec(),
         draw: Box::new(move |canvas, rows| {
             let note = "mean satisfaction of the members who are still there; 0 is indifferent";
             let room = add_heading(canvas, rows[0], "How satisfied is each group?", note);
             small_multiples::draw(canvas, room, &multiples, "nobody is there");
-            let room = add_heading(canvas, rows[1], "How many leave?", "people and organisations that left so far");
-            ribbon::draw(canvas, Frame { left: room.left + Y_MARGIN, ..room }, &exit_series(story), None, "no reporting date");
             let note = match story.summary("joined") {
                 Some(_) => "members that left, without turnover; in brackets how many a group has at the end, on average",
                 None => "members that left during a run; in brackets how many a group has",
             };
-            let room = add_heading(canvas, rows[2], "Who leaves?", note);
+            let room = add_heading(canvas, rows[1], "Who leaves?", note);
             draw_exits_by_group(canvas, room, story);
         }),
     }
@@ -49,13 +43,6 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
 
 /// Departures that a band of runs can show; where most runs have none or one, it would be a solid block.
 const MIN_EXITS_FOR_BAND: f64 = 3.0;
-
-/// How many have left by each date.
-fn exit_series(story: &Story) -> Vec<Date> {
-    let dates = story.series(EXITS_METRIC);
-    let is_few = dates.iter().filter_map(|date| date.quantiles).all(|quantiles| quantiles[4] < MIN_EXITS_FOR_BAND);
-    dates.iter().map(|date| Date { quantiles: date.quantiles.filter(|_| !is_few), ..*date }).collect()
-}
 
 fn draw_exits_by_group(canvas: &mut Canvas, room: Frame, story: &Story) {
     let span = |(count, (label, id)): (String, (String, String))| Span {

@@ -49,7 +49,7 @@ pub fn below_numbers(frame: Frame, marks: &[Mark]) -> Frame {
     Frame { top: frame.top + height(marks), ..frame }
 }
 
-/// Puts the key to the marks above the first row of a page.
+/// Puts the key to the marks below the last row of a page.
 pub fn with_key<'s>(mut page: Page<'s>, timeline: &[Milestone]) -> Page<'s> {
     let entry = |(number, (milestone, day)): (usize, (&Milestone, f64))| {
         let share = format::whole_percent(milestone.share_of_runs);
@@ -61,13 +61,14 @@ pub fn with_key<'s>(mut page: Page<'s>, timeline: &[Milestone]) -> Page<'s> {
         return page;
     }
     let key = wrap_text(&format!("Changes: {}.", entries.join("; ")), WIDTH - 2.0 * MARGIN, WORD);
-    page.rows.insert(0, height_of(&key, WORD) - SMALL);
+    let n_panels = page.rows.len();
+    page.rows.push(height_of(&key, WORD) - SMALL);
     let draw_panels = page.draw;
     Page {
         notes: format!("{} {EXPLANATION}", page.notes),
         draw: Box::new(move |canvas, rows| {
-            canvas.lines(&key, rows[0].top - SMALL / 2.0, WORD);
-            draw_panels(canvas, &rows[1..]);
+            canvas.lines(&key, rows[n_panels].top - SMALL, WORD);
+            draw_panels(canvas, &rows[..n_panels]);
         }),
         ..page
     }

@@ -1,154 +1,173 @@
-//! The plot of power by group: what the rules give, what money gives, and what resulted.
+//! The power plot: who gives the money, who holds formal power and who swings decisions, in one rule set or several.
 
 use super::Story;
-use super::axis::Frame;
-use super::canvas::Canvas;
+use super::canvas::{height_of, wrap_text};
 use super::group_styles::assign_line_styles;
-use super::interval_rows::{self, Span, ValueAxis};
-use super::legend::{self, LegendEntry};
 use super::lines::{self, Line};
-use super::number::Notation;
+use super::number::percent;
 use super::panel::{self, add_heading};
 use super::phases;
+use super::power_bars::{self, FORMAL, MONEY, Measure, Row};
 use super::scenario_page::Page;
-use super::style::{GREY, LineStyle, PALE};
-use super::titles;
-use folkmoot_base::stats;
-use folkmoot_base::units::share_of;
-use folkmoot_model::scenario::Scenario;
+use super::style::{MARGIN, NAME, WIDTH};
+use crate::export::RuleSetSummary;
+use folkmoot_base::format;
+use folkmoot_base::text::{capital, is_plural};
 
-/// Height of the panels over time.
-const PLOT_HEIGHT: f64 = 84.0;
+/// Height of the panel over time.
+const PLOT_HEIGHT: f64 = 150.0;
 
-const WEIGHT_SHARE_METRIC: &str = "weight_share";
-const POWER_INDEX_METRICS: [&str; 2] = ["banzhaf", "stage_banzhaf"];
-const DEPENDENCY_METRIC: &str = "dependency";
-const DECISIVE_SHARE_METRIC: &str = "decisive_share";
+/// The change in a group's mean formal power from which it is drawn over time.
+const MIN_SHIFT: f64 = 0.05;
 
-const TEAMS_DECIDE_NOTE: &str = "each team decides for itself";
+/// Shares closer than this count as equal in a title.
+const TIE: f64 = 0.005;
 
-/// The picture of a story.
+/// The most rows of bars on a page, alone and above a panel over time.
+const MAX_ROWS: usize = 32;
+const MAX_ROWS_WITH_SERIES: usize = 12;
+
+/// Returns the page of one scenario.
 pub fn page<'s>(story: &'s Story) -> Page<'s> {
-    let [whole_route, stage] = POWER_INDEX_METRICS;
-    let n_values = |family| story.groups(family).iter().flat_map(|(_, id)| story.series(id)).filter_map(|date| date.mean).count();
-    // A change may add a second body to the route, from which day on only the stage has an index.
-    let (index, note) = if n_values(whole_route) >= n_values(stage).max(1) {
-        (whole_route, "Banzhaf index of the whole route there, by votes and quota alone")
-    } else {
-        (stage, "Banzhaf index of that stage alone, by its votes and quota")
-    };
-    let votes = describe_votes(story.scenario);
-    let panels = [
-        (WEIGHT_SHARE_METRIC, "Who holds the votes?", votes.as_str(), "nobody votes there"),
-        (index, "Who could turn an outcome?", note, "no index for the rule there, or too many unequal voters to count"),
-        (
-            DEPENDENCY_METRIC,
-            "Whose leaving would hurt most?",
-            "share of the runway that would go with the group's largest funder",
-            "there is never so much money left that one funder's part would be missed",
-        ),
-    ];
-    let weights = group_importance(story, &panels.map(|(family, ..)| family));
-    let looks = assign_line_styles(&weights);
-    // What is true of one team only would pass for the whole.
-    let teams_decide = story.scenario.all_versions().all(|(.., rules)| rules.teams_decide());
-    let of_teams = |family: &str| family != DEPENDENCY_METRIC && teams_decide;
-    let drawn = panels.map(|(family, question, note, why)| {
-        let lines = group_lines(story, family, &looks);
-        let has_any = lines.iter().flat_map(|line| &line.dates).any(|date| date.mean.is_some_and(|mean| mean > 0.0));
-        if has_any && !of_teams(family) {
-            Ok((question, note.to_owned(), lines))
-        } else {
-            Err((question, if of_teams(family) { TEAMS_DECIDE_NOTE } else { why }))
-        }
-    });
-    let mut notes = caption_notes(story, &weights, &looks);
-    for (question, why) in drawn.iter().filter_map(|panel| panel.as_ref().err()) {
-        notes += &format!(" {question} Not drawn: {why}.");
-    }
-    if !teams_decide && story.scenario.all_versions().any(|(.., rules)| rules.teams_decide()) {
-        notes += " While each team decides for itself, the votes are those in the team that asks for most.";
-    }
-    let drawn: Vec<_> = drawn.into_iter().flatten().collect();
-    let timeline = story.timeline();
+    let sets = [story.rule_set()];
+    let (measures, lines) = (Measure::available(&sets), shifting_power(story));
+    let rows = power_bars::group_rows(&sets[0], &measures, if lines.is_some() { MAX_ROWS_WITH_SERIES } else { MAX_ROWS - 8 });
+    let facts: Vec<String> = key_facts(&sets[0]).flat_map(|fact| wrap_text(&fact, WIDTH - 2.0 * MARGIN, NAME)).collect();
+    let timeline = if lines.is_some() { story.timeline() } else { Vec::new() };
     let marks = phases::marks(&timeline);
-    let height = PLOT_HEIGHT + phases::height(&marks);
+    let series_height = lines.as_ref().map(|_| panel::row(PLOT_HEIGHT + phases::height(&marks)));
     let page = Page {
-        finding: titles::power(story),
-        subject: "who holds power",
-        signs: legend::ALL.map(|sign| LegendEntry { inks: [GREY, PALE], ..sign }).to_vec(),
-        notes,
-        rows: drawn.iter().map(|_| height).chain([interval_rows::height(looks.len())]).map(panel::row).collect(),
-        draw: Box::new(move |canvas, rows| {
-            let beside = drawn.iter().map(|(_, _, lines)| lines::label_width(lines)).fold(0.0, f64::max);
-            for (row, (question, note, lines)) in rows.iter().zip(&drawn) {
-                let room = add_heading(canvas, *row, question, note);
-                lines::draw(canvas, room, lines, beside, &marks);
+        finding: title(&sets[0], &measures),
+        subject: "power balance",
+        signs: Vec::new(),
+        notes: caption(&sets, &measures),
+        rows: [power_bars::height(rows.len()), height_of(&facts, NAME) - 8.0].into_iter().chain(series_height).collect(),
+        draw: Box::new(move |canvas, frames| {
+            if measures.is_empty() {
+                panel::draw_placeholder(canvas, frames[0], "no run measured power");
+            } else {
+                power_bars::draw(canvas, frames[0], &measures, &rows);
             }
-            draw_decisive_shares(canvas, rows[drawn.len()], story, &looks);
+            canvas.lines(&facts, frames[1].top - 6.0, NAME);
+            if let Some(lines) = &lines {
+                let note = "mean share under the rules and seats of each date; bands hold the middle half of the runs";
+                let room = add_heading(canvas, frames[2], "How does formal power shift?", note);
+                lines::draw(canvas, room, lines, lines::label_width(lines), &marks);
+            }
         }),
     };
     phases::with_key(page, &timeline)
 }
 
-/// Says in which stage the votes are counted.
-fn describe_votes(scenario: &Scenario) -> String {
-    let last_word = |rules: &Scenario| {
-        let (source, stage) = rules.last_word()?;
-        Some(scenario.called(&rules.kinds[rules.sources[source.idx()].kind.idx()].route[stage.idx()].name))
+/// Returns the page of several rule sets on one scale.
+pub fn side_by_side(sets: &[RuleSetSummary]) -> Page<'static> {
+    let measures = Measure::available(sets);
+    let most = (MAX_ROWS / sets.len().max(1)).max(2) - 1;
+    let block = |set: &RuleSetSummary| {
+        let facts = [("most powerful member", set.power.top_member), ("dependence on a funder", set.power.funder_dependence)];
+        let facts: Vec<String> =
+            facts.iter().filter_map(|(name, share)| Some(format!("{name} {}", percent((*share)?)))).collect();
+        [Row::Heading(capital(&set.name), facts.join(", "))].into_iter().chain(power_bars::group_rows(set, &measures, most))
     };
-    match last_word(scenario) {
-        first if scenario.all_versions().any(|(.., rules)| last_word(rules) != first) => {
-            "share of the votes in the last word on the dearest requests, under the rules in force".to_owned()
+    let rows: Vec<Row> = sets.iter().flat_map(block).collect();
+    let is_cut = most <= 2 && sets.iter().any(|set| set.power.groups.len() > most);
+    let cut = if is_cut { " Only the groups with the largest shares are shown." } else { "" };
+    Page {
+        finding: Some(comparison_title(sets, &measures)),
+        subject: "",
+        signs: Vec::new(),
+        notes: caption(sets, &measures) + cut,
+        rows: vec![power_bars::height(rows.len())],
+        draw: Box::new(move |canvas, frames| {
+            if measures.is_empty() {
+                return panel::draw_placeholder(canvas, frames[0], "no run measured power");
+            }
+            power_bars::draw(canvas, frames[0], &measures, &rows);
+        }),
+    }
+}
+
+/// Returns a line for each group, if the formal power of any changes by [`MIN_SHIFT`].
+fn shifting_power(story: &Story) -> Option<Vec<Line>> {
+    let groups = story.groups("formal_power");
+    let means = |id: &str| story.series(id).iter().filter_map(|date| date.mean);
+    let peaks: Vec<f64> = groups.iter().map(|(_, id)| means(id).fold(0.0, f64::max)).collect();
+    let shifts = groups.iter().zip(&peaks).any(|((_, id), peak)| means(id).any(|mean| peak - mean > MIN_SHIFT));
+    let lines = groups.iter().zip(assign_line_styles(&peaks));
+    shifts
+        .then(|| lines.map(|((label, id), look)| Line { label: label.clone(), look, dates: story.series(id).to_vec() }).collect())
+}
+
+fn key_facts(set: &RuleSetSummary) -> impl Iterator<Item = String> {
+    let top =
+        set.power.top_member.map(|share| format!("The most powerful single member holds {} of formal power.", percent(share)));
+    let dependence = set.power.funder_dependence.filter(|_| MONEY.largest(set).is_some()).map(|share| {
+        format!("Dependence on a funder: {} of planned spending would be unfunded if the largest funder left.", percent(share))
+    });
+    top.into_iter().chain(dependence)
+}
+
+/// The group with the largest share of a measure, or the number of groups that tie for it.
+struct Leader {
+    /// `the core team`, or `3 groups`.
+    name: String,
+    /// `74 %`, or `about 33 % each`.
+    share: String,
+    /// The ending of a verb of which it is the subject.
+    s: &'static str,
+}
+
+fn leader(set: &RuleSetSummary, measure: &Measure) -> Option<Leader> {
+    let (group, top) = measure.largest(set).filter(|(_, share)| *share > 0.0)?;
+    Some(match measure.shares(set).iter().filter(|(_, share)| top - share < TIE).count() {
+        1 => {
+            Leader { name: format!("the {}", group.name), share: percent(top), s: if is_plural(&group.name) { "" } else { "s" } }
         }
-        Some(name) => format!("share of the votes in \u{2018}{name}\u{2019}, the last word on the dearest requests"),
+        n => Leader { name: format!("{n} groups"), share: format!("about {} each", percent(top)), s: "" },
+    })
+}
+
+fn title(set: &RuleSetSummary, measures: &[Measure]) -> Option<String> {
+    let Some(Leader { name, share, s }) = leader(set, &FORMAL) else {
+        let measure = measures.last()?;
+        return leader(set, measure)
+            .map(|top| format!("{}, largest share: {} ({})", capital(measure.label), top.name, top.share));
+    };
+    let money = match leader(set, &MONEY) {
+        Some(giver) if giver.name == name && !share.ends_with("each") => format!(" and give{s} the most money ({})", giver.share),
+        Some(giver) => format!("; {} give{} the most money ({})", giver.name, giver.s, giver.share),
         None => String::new(),
+    };
+    Some(capital(&format!("{name} hold{s} the most formal power ({share}){money}")))
+}
+
+fn comparison_title(sets: &[RuleSetSummary], measures: &[Measure]) -> String {
+    if let [only] = sets {
+        return title(only, measures).unwrap_or_else(|| "Power balance".to_owned());
+    }
+    let has_formal = sets.iter().all(|set| FORMAL.largest(set).is_some());
+    let measure = if has_formal { &FORMAL } else { measures.last().unwrap_or(&FORMAL) };
+    let top = |set: &RuleSetSummary| {
+        let Leader { name, share, .. } = leader(set, measure)?;
+        Some((measure.largest(set)?.1, format!("{name} ({share}) under \u{2018}{}\u{2019}", set.name)))
+    };
+    let mut tops: Vec<(f64, String)> = sets.iter().filter_map(top).collect();
+    tops.sort_by(|a, b| a.0.total_cmp(&b.0));
+    match tops.as_slice() {
+        [(_, one), (_, other)] if has_formal => format!("Formal power is greatest for {one}, and for {other}"),
+        [(_, low), .., (_, high)] => format!("{}, largest share: from {low} to {high}", capital(measure.label)),
+        _ => "Power balance by rule set".to_owned(),
     }
 }
 
-/// What came of it: the decisions that a group turned.
-fn draw_decisive_shares(canvas: &mut Canvas, room: Frame, story: &Story, looks: &[Option<LineStyle>]) {
-    let note = "decisions that would have gone another way had all of the group stayed away";
-    let room = add_heading(canvas, room, "Who did turn decisions?", note);
-    let span = |((label, id), look): ((String, String), &Option<LineStyle>)| Span {
-        label,
-        summary: story.summary(&id).copied(),
-        inks: [look.map_or(GREY, |look| look.ink), PALE],
-    };
-    let spans: Vec<Span> = story.groups(DECISIVE_SHARE_METRIC).into_iter().zip(looks).map(span).collect();
-    let why = "nothing was decided, or only several proposals together";
-    let across = ValueAxis { measure: Notation::PERCENT, unit: " %", what: "share of all decisions", why };
-    interval_rows::draw(canvas, room, &spans, &across);
-}
-
-/// How much each group matters: its part of what the means of a panel add up to, summed over the panels.
-fn group_importance(story: &Story, families: &[&str]) -> Vec<f64> {
-    let mut weights = vec![0.0; story.scenario.groups.len()];
-    for family in families {
-        let mean = |(_, id): &(String, String)| {
-            let means: Vec<f64> = story.series(id).iter().filter_map(|date| date.mean).collect();
-            stats::mean(&means).unwrap_or(0.0)
-        };
-        let means: Vec<f64> = story.groups(family).iter().map(mean).collect();
-        let whole: f64 = means.iter().sum();
-        weights.iter_mut().zip(&means).for_each(|(weight, mean)| *weight += share_of(*mean, whole).unwrap_or(0.0));
-    }
-    weights
-}
-
-fn group_lines(story: &Story, family: &str, looks: &[Option<LineStyle>]) -> Vec<Line> {
-    let groups = story.groups(family).into_iter().zip(looks);
-    groups.map(|((label, id), look)| Line { label, look: *look, dates: story.series(&id).to_vec() }).collect()
-}
-
-fn caption_notes(story: &Story, weights: &[f64], looks: &[Option<LineStyle>]) -> String {
-    let groups = story.groups(WEIGHT_SHARE_METRIC).into_iter().zip(weights.iter().zip(looks));
-    let others = groups.filter(|(_, (weight, look))| look.is_none() && **weight > 0.0);
-    let names: Vec<String> = others.map(|((name, _), _)| name).collect();
-    let grey = match names.len() {
-        0 => String::new(),
-        1..=12 => format!(" In grey, for they matter least here: {}.", names.join(", ")),
-        n => format!(" In grey, for they matter least here: {n} groups."),
-    };
-    format!("Runs without a value at a date are left out there.{grey}")
+fn caption(sets: &[RuleSetSummary], measures: &[Measure]) -> String {
+    let margins = sets.iter().flat_map(|set| measures.iter().filter_map(|measure| measure.margin_of_error(set)));
+    let margin = margins.reduce(f64::max).map_or_else(String::new, |margin| {
+        format!(
+            "; where runs differ, 95 % intervals are within \u{b1}{} points",
+            format::trimmed((1000.0 * margin).ceil() / 10.0, 1)
+        )
+    });
+    let definitions: Vec<&str> = measures.iter().map(|measure| measure.definition).collect();
+    format!("Bars are means over runs{margin}. In brackets: members of a group. {}", definitions.join(" "))
 }

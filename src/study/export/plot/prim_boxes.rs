@@ -8,7 +8,7 @@
 //! ```
 
 use super::axis::{self, AxisRange, Frame, Scale};
-use super::canvas::{Anchor, Canvas, height_of, render_svg, svg_description, width_of, wrap_text};
+use super::canvas::{Anchor, Canvas, first_fitting, height_of, render_svg, svg_description, width_of, wrap_text};
 use super::labels::shortened;
 use super::panel;
 use super::style::{
@@ -19,7 +19,7 @@ use crate::export::survey::distinct;
 use crate::export::{Peel, Picture, Region, Side, Spot};
 
 /// Height of the panels of a box.
-const PLOT_HEIGHT: f64 = 220.0;
+const PLOT_HEIGHT: f64 = 180.0;
 /// Points that a plane shows at most: more hide each other.
 const MAX_DOTS: usize = 1500;
 
@@ -28,14 +28,20 @@ const CAPTION: &str = "Left: from the right end, where everything is inside, eac
     points that were held back from the search. Right: a dot is a point; filled red where all of its runs are cases, blue where none \
     is; pale dots lie outside the other limits of the box, or in a box before it. Dots that would hide each other are moved apart a little.";
 
-/// Draws it as SVG.
+/// Draws as many of the boxes as fit on a page, as SVG.
 ///
 /// # Errors
 /// When it cannot be drawn.
 pub fn draw(picture: &Picture, boxes: &[Region]) -> Result<String, Error> {
+    let versions = (boxes.len().min(1)..=boxes.len()).rev().map(|n| draw_boxes(picture, &boxes[..n], boxes.len() - n));
+    Ok(first_fitting(versions)?.unwrap_or_default())
+}
+
+fn draw_boxes(picture: &Picture, boxes: &[Region], left_out: usize) -> Result<String, Error> {
+    let left_out = if left_out > 0 { format!(" Boxes shown only in boxes.csv: {left_out}.") } else { String::new() };
     let width = WIDTH - 2.0 * MARGIN;
     let title = wrap_text(&picture.title, width, HEAD);
-    let caption = wrap_text(&format!("{} {CAPTION}", picture.note), width, NOTE);
+    let caption = wrap_text(&format!("{}{left_out} {CAPTION}", picture.note), width, NOTE);
     let heads: Vec<[Vec<String>; 2]> =
         boxes.iter().map(|one| [wrap_text(&one.words, width, PANEL), wrap_text(&one.note, width, NOTE)]).collect();
     let tall = |[words, note]: &[Vec<String>; 2]| {

@@ -1,11 +1,11 @@
 //! The data for plots, by id. Missing data is drawn as absent.
 
-use super::super::Head;
+use super::super::{Head, RuleSetSummary};
 use crate::folder::series::Spread;
 use crate::folder::{Counts, Date, Finding};
 use folkmoot_base::stats::Summary;
 use folkmoot_base::text::snake_case;
-use folkmoot_model::metrics::{Milestone, timeline};
+use folkmoot_model::metrics::{Milestone, StageTotals, timeline};
 use folkmoot_model::scenario::Scenario;
 use std::collections::BTreeMap;
 
@@ -19,6 +19,8 @@ pub struct Story<'a> {
     pub runs: Counts,
     /// Values run by run.
     pub kept: &'a RunValues,
+    /// What each stage did.
+    pub stages: Vec<StageTotals>,
     summaries: BTreeMap<String, Summary>,
     series: BTreeMap<String, Vec<Date>>,
 }
@@ -34,7 +36,17 @@ impl<'a> Story<'a> {
         let summaries = findings.iter().filter_map(|finding| Some((finding.metric.id.clone(), finding.summary?))).collect();
         let mut series: BTreeMap<String, Vec<Date>> = BTreeMap::new();
         spreads.iter().for_each(|spread| series.entry(spread.metric.clone()).or_default().push(spread.date));
-        Story { scenario, command, runs, kept, summaries, series }
+        Story { scenario, command, runs, kept, stages: Vec::new(), summaries, series }
+    }
+
+    /// Adds what each stage did.
+    pub fn with_stages(self, stages: Vec<StageTotals>) -> Story<'a> {
+        Story { stages, ..self }
+    }
+
+    /// Returns its power balance and throughput.
+    pub fn rule_set(&self) -> RuleSetSummary {
+        RuleSetSummary::new(&self.scenario.name, self.scenario, self.summaries.clone())
     }
 
     /// What is found of a metric, if it has a value at all.
@@ -51,11 +63,6 @@ impl<'a> Story<'a> {
     pub fn groups(&self, family: &str) -> Vec<(String, String)> {
         let groups = self.scenario.groups.iter().enumerate();
         groups.map(|(at, group)| (self.scenario.people(at), metric_id(family, &group.name))).collect()
-    }
-
-    /// The same by kind of decision.
-    pub fn kinds(&self, family: &str) -> Vec<(String, String)> {
-        self.scenario.kinds.iter().map(|kind| (self.scenario.called(&kind.name), metric_id(family, &kind.name))).collect()
     }
 
     /// Returns the timeline of changes, under the names that people call them.

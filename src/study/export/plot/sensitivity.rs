@@ -10,7 +10,7 @@
 //! ```
 
 use super::axis::{Frame, Scale, along, draw_y_axis};
-use super::canvas::{Anchor, Canvas, width_of};
+use super::canvas::{Anchor, Canvas, first_fitting, width_of};
 use super::labels::shortened;
 use super::style::{BLUE, GREY, Ink, NAME, NOTE, PALE, RED, SMALL, TEXT, THICK, THIN, WHITE};
 use super::{multi_scenario_page, panel};
@@ -19,7 +19,7 @@ use crate::export::{Beside, Influence, Picture, Ranking};
 
 /// Inputs that are drawn, and the height of each.
 const MAX_ROWS: usize = 14;
-const ROW_HEIGHT: f64 = 19.0;
+const ROW_HEIGHT: f64 = 16.5;
 
 /// Height of the plane of size and spread.
 const SCATTER_HEIGHT: f64 = 170.0;
@@ -35,17 +35,24 @@ const CAPTION: &str = "Dots are estimates, lines their 95 % intervals. In 19 of 
 /// What one outcome depends on, and what stands below.
 type Block = (Ranking<Influence>, Option<Beside>);
 
-/// Draws it as SVG.
+/// Draws it as SVG. Second panels, then outcomes, are left out until it fits on a page.
 ///
 /// # Errors
 /// When it cannot be drawn.
 pub fn draw(picture: &Picture, outcomes: &[Block]) -> Result<String, Error> {
+    let rankings: Vec<Block> = outcomes.iter().map(|(ranking, _)| (ranking.clone(), None)).collect();
+    let versions = [outcomes].into_iter().chain((1..=outcomes.len()).rev().map(|n| &rankings[..n]));
+    Ok(first_fitting(versions.map(|shown| draw_outcomes(picture, shown, outcomes.len() - shown.len())))?.unwrap_or_default())
+}
+
+fn draw_outcomes(picture: &Picture, outcomes: &[Block], left_out: usize) -> Result<String, Error> {
     let high = |(ranking, beside): &Block| {
         let below = beside.as_ref().map_or(0.0, |beside| second_panel_height(beside, ranking) + panel::AXIS + PANEL_GAP);
         panel::row(ranking_height(ranking)) + below
     };
     let spreads = outcomes.iter().any(|(_, beside)| matches!(beside, Some(Beside::Spread(..))));
-    let signs = format!("{CAPTION}{}", if spreads { DIAGONAL_LINE_CAPTION } else { "" });
+    let left_out = if left_out > 0 { format!(" Outcomes shown only in sensitivity.csv: {left_out}.") } else { String::new() };
+    let signs = format!("{CAPTION}{}{left_out}", if spreads { DIAGONAL_LINE_CAPTION } else { "" });
     multi_scenario_page::draw(picture, &signs, outcomes.iter().map(high), |canvas, rooms| {
         outcomes.iter().zip(rooms).for_each(|(outcome, room)| draw_outcome_panels(canvas, outcome, *room));
     })

@@ -53,18 +53,20 @@ pub fn draw(canvas: &mut Canvas, room: Frame, all: &[Multiple], why: &str) {
     let columns = columns(shown.len(), MAX_COLUMNS);
     let wide = (room.right - room.left - Y_MARGIN + COLUMN_GAP) / columns as f64 - COLUMN_GAP;
     let labels: Vec<&str> = shown.iter().map(|one| one.label.as_str()).collect();
+    let pitch = (room.bottom - room.top + ROW_GAP) / shown.len().div_ceil(columns) as f64;
+    let tall = pitch - TITLE_HEIGHT - ROW_GAP;
     // All panels keep the same scale, also those without marks.
     let strip = shown.iter().map(|one| phases::height(&one.marks)).fold(0.0, f64::max);
     for (idx, (one, label)) in shown.iter().zip(shortened(&labels, wide, NAME)).enumerate() {
         let left = room.left + Y_MARGIN + (idx % columns) as f64 * (wide + COLUMN_GAP);
-        let top = room.top + (idx / columns) as f64 * (TITLE_HEIGHT + PLOT_HEIGHT + ROW_GAP) + TITLE_HEIGHT;
-        let frame = Frame { left, top: top + strip, right: left + wide, bottom: top + PLOT_HEIGHT };
+        let top = room.top + (idx / columns) as f64 * pitch + TITLE_HEIGHT;
+        let frame = Frame { left, top: top + strip, right: left + wide, bottom: top + tall };
         canvas.text(&label, (left, top - TITLE_HEIGHT), Anchor::Left, NAME);
         let ground = TimeAxes::new(frame, last, up);
         let has_below = idx + columns < shown.len();
         draw_axes(canvas, &ground, idx % columns == 0, !has_below);
         if one.dates.iter().all(|date| date.mean.is_none()) {
-            canvas.text("no value", (left + wide / 2.0, top + PLOT_HEIGHT / 2.0 - SMALL), Anchor::Middle, NOTE);
+            canvas.text("no value", (left + wide / 2.0, top + tall / 2.0 - SMALL), Anchor::Middle, NOTE);
         }
         phases::draw(canvas, &ground, &one.marks);
         ribbon::draw_bands(canvas, &ground, one.dates);

@@ -71,6 +71,8 @@ pub const BAND_OPACITIES: [f64; 2] = [0.18, 0.38];
 
 /// Width of a picture.
 pub const WIDTH: f64 = 600.0;
+/// The greatest height of a picture: what an A4 page has room for at a width of 17 cm.
+pub const MAX_HEIGHT: f64 = 1.45 * WIDTH;
 /// Space around it.
 pub const MARGIN: f64 = 20.0;
 /// Space between two panels.

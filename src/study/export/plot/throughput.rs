@@ -1,71 +1,53 @@
-//! The throughput plot: how much is decided and done, and which decisions wait longest.
+//! The throughput plot: where requests go and wait, and the value delivered.
 
-use super::Story;
 use super::axis::Frame;
-use super::canvas::Canvas;
-use super::interval_rows::{self, Span, ValueAxis};
-use super::legend;
+use super::legend::{self, LegendEntry, LegendSymbol};
 use super::number::Notation;
 use super::panel::{self, Y_MARGIN, add_heading};
-use super::phases::{self, Mark};
-use super::ribbon;
 use super::scenario_page::Page;
-use super::style::{BLUE, RED};
-use super::titles;
+use super::{Story, phases, ribbon, stage_flow, titles};
+use crate::export::RuleSetSummary;
 
-/// Height of a panel over time.
-const PLOT_HEIGHT: f64 = 130.0;
+/// Height of the panel over time.
+const PLOT_HEIGHT: f64 = 120.0;
 
-const DECISION_RATE_METRIC: &str = "decisions_per_month";
-const DELIVERED_VALUE_METRIC: &str = "delivered_value_per_month";
-const MEDIAN_DELAY_METRIC: &str = "delay_median_days";
-
-/// The picture of a story.
+/// Returns the page of one scenario.
 pub fn page<'s>(story: &'s Story) -> Page<'s> {
-    let n_kinds = story.scenario.kinds.len();
-    let decided = ("How much gets decided?", "decisions in the 30 days before", DECISION_RATE_METRIC, "shorter than 30 days");
-    let note = "worth times size of the work completed in the 30 days before; harmful work counts against it";
-    let delivered = ("How much good gets done?", note, DELIVERED_VALUE_METRIC, "shorter than 30 days");
-    // Where nobody works, as in a foundation that only gives, it would be a line at 0.
-    let works = story.series(DELIVERED_VALUE_METRIC).iter().any(|date| date.mean.is_some_and(|mean| mean.abs() > 0.0));
-    let over: Vec<_> = [decided].into_iter().chain(works.then_some(delivered)).collect();
+    let (stages, left_out) = stage_flow::rows(&story.stages);
+    let left_out = if left_out > 0 { format!(" {left_out} less busy stages are only in stages.csv.") } else { String::new() };
+    // Where nobody works, as in a foundation that only gives, the value delivered would be a line at 0.
+    let (id, heading, note) = if story.summary(RuleSetSummary::THROUGHPUT).is_some_and(|value| value.mean.abs() > 0.0) {
+        (RuleSetSummary::THROUGHPUT, "Value delivered a month", "merit times size of completed work")
+    } else {
+        ("decisions_per_month", "Decisions a month", "in the previous 30 days")
+    };
+    let mean = story.summary(id).map(|summary| Notation { places: 1, ..Notation::COUNT }.words(summary));
+    let heading = mean.map_or_else(|| heading.to_owned(), |mean| format!("{heading}: {mean}"));
     let timeline = story.timeline();
     let marks = phases::marks(&timeline);
     let page = Page {
         finding: titles::throughput(story),
-        subject: "how much gets decided and done, and how fast",
-        signs: legend::ALL.to_vec(),
-        notes:
-            "Delays are those of decisions made, in the runs that made any of the kind; what still waits is in the picture of \
-                delays and errors."
-                .to_owned(),
-        rows: over
-            .iter()
-            .map(|_| PLOT_HEIGHT + phases::height(&marks))
-            .chain([interval_rows::height(n_kinds)])
-            .map(panel::row)
-            .collect(),
+        subject: "throughput",
+        signs: Vec::new(),
+        notes: format!(
+            "Means over runs; in brackets, the 95 % interval. A request counts each time that it enters a stage, and may skip \
+             stages. Lapsed: neither passed nor stopped. The rest were still open at the end.{left_out}"
+        ),
+        rows: vec![24.0 + stage_flow::height(stages.len()), panel::row(PLOT_HEIGHT + phases::height(&marks))],
         draw: Box::new(move |canvas, rows| {
-            over.iter().zip(rows).for_each(|(panel, row)| draw_series_panel(canvas, *row, story, *panel, &marks));
-            let note = "half of the decisions of a kind take no longer than";
-            let room = add_heading(canvas, rows[over.len()], "Which decisions take longest?", note);
-            let span = |(label, id): (String, String)| Span { label, summary: story.summary(&id).copied(), inks: [RED, BLUE] };
-            let spans: Vec<Span> = story.kinds(MEDIAN_DELAY_METRIC).into_iter().map(span).collect();
-            let what = "days from submission to decision";
-            let across = ValueAxis { measure: Notation::DAYS, unit: "", what, why: "no decision in any run" };
-            interval_rows::draw(canvas, room, &spans, &across);
+            add_heading(canvas, rows[0], "Where do requests go, and how long do they wait?", "");
+            let room = Frame { top: rows[0].top + 24.0, ..rows[0] };
+            if stages.is_empty() {
+                panel::draw_placeholder(canvas, room, "no request entered a stage");
+            } else {
+                stage_flow::draw(canvas, room, story, &stages);
+            }
+            let room = add_heading(canvas, rows[1], &heading, note);
+            let entries = [LegendSymbol::Mean, LegendSymbol::Half, LegendSymbol::Most].map(LegendEntry::new);
+            legend::draw_right_aligned(canvas, (room.right, room.top - 22.0), &entries);
+            let frame = Frame { left: room.left + Y_MARGIN, ..room };
+            ribbon::draw_with_marks(canvas, frame, story.series(id), None, "shorter than 30 days", &marks);
         }),
     };
     phases::with_key(page, &timeline)
-}
-
-fn draw_series_panel(
-    canvas: &mut Canvas,
-    room: Frame,
-    story: &Story,
-    (question, note, id, why): (&str, &str, &str, &str),
-    marks: &[Mark],
-) {
-    let room = add_heading(canvas, room, question, note);
-    ribbon::draw_with_marks(canvas, Frame { left: room.left + Y_MARGIN, ..room }, story.series(id), None, why, marks);
 }

@@ -1,7 +1,7 @@
 //! Titles for the plots of `run`, each stating only a finding that the runs support.
 
 use super::Story;
-use super::number::with_places;
+use super::number::{days, with_places};
 use folkmoot_base::format::short;
 
 /// The last mean of a metric that has dates.
@@ -15,21 +15,17 @@ fn format_per_hundred(share: f64) -> String {
     if number > 0.0 && number < 0.5 { "under 1".to_owned() } else { with_places(number, 0) }
 }
 
-/// Who turns most decisions, where that is more than luck.
-pub fn power(story: &Story) -> Option<String> {
-    let groups = story.groups("decisive_share").into_iter();
-    let mut known: Vec<_> = groups.filter_map(|(name, id)| Some((name, *story.summary(&id)?))).collect();
-    known.sort_by(|one, other| other.1.mean.total_cmp(&one.1.mean));
-    let [(name, first), (_, second), ..] = known.as_slice() else { return None };
-    let is_sure = first.interval?.low > second.interval?.high;
-    is_sure.then(|| format!("Nobody turns as many decisions as the {name}: {} of 100", format_per_hundred(first.mean)))
-}
-
-/// How much is decided, and how fast.
+/// How much is decided, how fast, and at which stage requests wait longest.
 pub fn throughput(story: &Story) -> Option<String> {
     let (decided, delay) = (story.summary("decisions_per_month")?, story.summary("delay_median_days")?);
-    let s = if short(delay.mean) == "1" { "" } else { "s" };
-    Some(format!("{} decisions a month, half of them within {} day{s}", short(decided.mean), short(delay.mean)))
+    // A stage that hardly any request reaches is no bottleneck.
+    let used = story.stages.iter().filter(|stage| stage.counts.came_in >= stage.runs);
+    let waits: Vec<_> = used.filter_map(|stage| Some((stage, stage.days_mean?))).collect();
+    let longest = waits.iter().max_by(|a, b| a.1.total_cmp(&b.1)).filter(|_| waits.len() > 1);
+    let longest = longest.map_or_else(String::new, |(stage, wait)| {
+        format!("; the slowest stage, \u{2018}{}\u{2019}, takes {}", story.scenario.called(&stage.stage), days(*wait))
+    });
+    Some(format!("{} decisions a month, half of them within {}{longest}", short(decided.mean), days(delay.mean)))
 }
 
 /// Both errors.

@@ -18,7 +18,7 @@ const MAX_BARS: usize = 12;
 const ROW_HEIGHT: f64 = 21.0;
 
 const CAPTION: &str = "Each number alone was halved (blue) and doubled (orange, lower), or moved as far towards it as the scenario \
-    allows, under the same dice; where it went stands at the bar's end. Thin lines are 95 % intervals of the paired difference.";
+    allows, with the same random numbers; where it went stands at the bar's end. Thin lines are 95 % intervals of the paired difference.";
 
 /// Draws it as SVG.
 ///

@@ -4,7 +4,7 @@ mod lever;
 
 pub use lever::Lever;
 
-use super::Head;
+use super::{Head, RuleSetSummary};
 use crate::folder::{Date, Kind};
 use crate::tables::{Measure, Over, Standing};
 use folkmoot_base::stats::{Sight, Summary};
@@ -12,6 +12,9 @@ use folkmoot_model::scenario::{NONE, UNCHANGED, all_shown};
 
 /// Settings from which on they are a sample rather than a choice, and are not drawn one by one.
 pub const SAMPLED: usize = 60;
+
+/// The most values of one lever that are better listed than drawn along an axis.
+const MAX_LISTED: usize = 12;
 
 /// A metric at all settings.
 #[derive(Clone, Debug, PartialEq)]
@@ -71,9 +74,19 @@ pub struct Survey {
     pub front: Option<Front>,
     /// By setting, the changes in the order in which they typically begin; empty where nothing is drawn over time.
     pub timelines: Vec<Vec<folkmoot_model::metrics::Milestone>>,
+    /// The settings as named rule sets, if the front is that of power balance and throughput; else empty.
+    pub rule_sets: Vec<RuleSetSummary>,
 }
 
 impl Survey {
+    /// Returns the kinds of plot that show the mean of each setting, the most suitable for this design first.
+    pub fn kinds_of_means(&self) -> [Kind; 4] {
+        match self.levers.len() {
+            1 if self.settings.len() <= MAX_LISTED => [Kind::Intervals, Kind::Ribbon, Kind::Map, Kind::Multiples],
+            _ => [Kind::Ribbon, Kind::Map, Kind::Intervals, Kind::Multiples],
+        }
+    }
+
     /// A setting in words: `window = 3 days, seats = 2`.
     pub fn words(&self, setting: usize) -> String {
         let parts = self.levers.iter().zip(&self.settings[setting]);
@@ -82,11 +95,7 @@ impl Survey {
 
     /// A setting in as few words as tell it: `3 days, 2`; a part of the scenario goes by its name: `no review, exit`.
     pub fn label(&self, setting: usize) -> String {
-        let cell = |(lever, cell): (&Lever, &String)| match cell.as_str() {
-            NONE => format!("no {}", lever.name),
-            UNCHANGED => lever.name.clone(),
-            _ => cell.clone(),
-        };
+        let cell = |(lever, cell): (&Lever, &String)| value_label(&lever.name, cell);
         self.levers.iter().zip(&self.settings[setting]).map(cell).collect::<Vec<String>>().join(", ")
     }
 
@@ -114,6 +123,16 @@ impl Survey {
             }
             (Kind::Map | Kind::Ribbon | Kind::Multiples | Kind::Intervals | Kind::Front | Kind::Ecdf | Kind::Time, _) => settings,
         }
+    }
+}
+
+/// Returns the label for a value of a lever: a part of the scenario goes by the lever's name.
+pub fn value_label(lever: &str, cell: &str) -> String {
+    match cell {
+        NONE => format!("no {lever}"),
+        UNCHANGED => lever.to_owned(),
+        _ if lever == "scenario" => cell.replace('_', " "),
+        _ => cell.to_owned(),
     }
 }
 

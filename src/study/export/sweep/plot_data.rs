@@ -1,8 +1,8 @@
 //! Collects the data for the plots of a sweep that has just been run.
 
 use super::summaries::SweepSummary;
-use crate::export::Head;
 use crate::export::survey::{Lever, Response, Survey, shown_settings};
+use crate::export::{Head, RuleSetSummary};
 use crate::folder::Counts;
 use crate::plan::Plan;
 use crate::tables::Measure;
@@ -18,6 +18,15 @@ impl Survey {
         };
         let days = plan.base.clock.days(plan.base.horizon);
         let failed = if runs.failed() > 0 { format!(", {} more failed", runs.failed()) } else { String::new() };
+        let levers: Vec<Lever> = plan.levers().into_iter().enumerate().map(lever).collect();
+        let mut metrics: Vec<Response> = plan.reported.iter().zip(&told.sights).map(seen).collect();
+        // The front of named rule sets shows its two metrics in full, so the others have first claim on the page.
+        let is_on_front =
+            |seen: &Response| [RuleSetSummary::BALANCE, RuleSetSummary::THROUGHPUT].contains(&seen.measure.id.as_str());
+        let has_rule_sets = matches!(levers.as_slice(), [only] if only.numbers.is_none());
+        if has_rule_sets && metrics.iter().filter(|seen| is_on_front(seen)).count() == 2 {
+            metrics.sort_by_key(is_on_front);
+        }
         Survey {
             head: Head {
                 name: plan.name.clone(),
@@ -27,11 +36,12 @@ impl Survey {
             },
             over: told.settings.over,
             drawn: plan.reported.len(),
-            levers: plan.levers().into_iter().enumerate().map(lever).collect(),
+            levers,
             settings: shown_settings(&told.settings.cells),
-            metrics: plan.reported.iter().zip(&told.sights).map(seen).collect(),
+            metrics,
             front: None,
             timelines: Vec::new(),
+            rule_sets: Vec::new(),
         }
     }
 }

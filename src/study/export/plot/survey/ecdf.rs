@@ -86,7 +86,7 @@ fn draw_panel(canvas: &mut Canvas, room: Frame, survey: &Survey, seen: &Response
 fn draw_legend(canvas: &mut Canvas, frame: Frame, wide: f64, ends: &[(f64, &str, LineStyle)]) {
     let names: Vec<&str> = ends.iter().map(|(_, name, _)| *name).collect();
     for (idx, ((_, _, look), name)) in ends.iter().zip(shortened(&names, wide, WORD)).enumerate() {
-        let y = frame.top + (idx as f64 + 0.5) * LEGEND_ROW_HEIGHT;
+        let y = frame.top + (idx as f64 + 0.5) * LEGEND_ROW_HEIGHT.min((frame.bottom - frame.top) / ends.len() as f64);
         canvas.dashed(&[(frame.right + 10.0, y), (frame.right + 32.0, y)], THICK, *look);
         canvas.text(&name, (frame.right + SWATCH_WIDTH, y - SMALL * 0.55), Anchor::Left, WORD);
     }

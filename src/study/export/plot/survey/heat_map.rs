@@ -13,8 +13,8 @@ use crate::export::plot::style::{BLUE, Font, GREY, NOTE, RED, SMALL, STRONG, THI
 use crate::export::survey::{Response, Survey};
 use folkmoot_base::stats::{Sight, Summary};
 
-const CAPTION: &str = "Red frames: cannot be told from the best, itself among them: the 95 % interval of the difference over the same dice \
-    reaches 0. A map without frames has no such cell, or no other. Darker is more; differences smaller than intervals stay pale.";
+const CAPTION: &str =
+    "Red frames: the best setting and those not significantly worse. Darker is more; small differences stay pale.";
 
 /// Height of a cell with its interval, and of one in a map of many rows.
 const TALL_CELL_HEIGHT: f64 = 42.0;
@@ -34,7 +34,7 @@ pub fn page(survey: &Survey) -> Option<Page<'_>> {
     }
     let (down, along) = (lever_values(survey, 0), lever_values(survey, 1));
     // Samples share no values: a map of them would be empty but for its diagonal.
-    if down.len() * along.len() > 2 * survey.settings.len().max(2) || along.len() > MAX_COLUMNS {
+    if down.len() * along.len() > 2 * survey.settings.len().max(2) || along.len() > MAX_COLUMNS || down.len() > MAX_ROWS {
         return None;
     }
     let beside = if along.len() <= MAX_COLUMNS_SIDE_BY_SIDE { 2 } else { 1 };
@@ -55,10 +55,12 @@ const MAX_COLUMNS_SIDE_BY_SIDE: usize = 3;
 
 /// Columns from which on cells are too narrow for a number.
 const MAX_COLUMNS: usize = 14;
+/// The most rows that fit on a page.
+const MAX_ROWS: usize = 36;
 
 fn draw_heat_map(canvas: &mut Canvas, room: Frame, survey: &Survey, (seen, down, along): (&Response, &[&str], &[&str])) {
     let told = match (seen.measure.better.more().is_some(), seen.n_best()) {
-        (true, n) if n == survey.settings.len() => "; no cell can be told from the others",
+        (true, n) if n == survey.settings.len() => "; no significant differences",
         (true, 1) => "; one cell is the best",
         _ => "",
     };
@@ -125,15 +127,15 @@ fn draw_cell(canvas: &mut Canvas, frame: Frame, (sight, framed): (&Sight, bool),
     let middle = (frame.left + frame.right) / 2.0;
     let fits = |text: &str, look: Font| width_of(text, look) < frame.right - frame.left - 4.0;
     let interval = summary.interval.map(|interval| format!("{} to {}", number(interval.low), number(interval.high)));
-    let interval = interval.filter(|text| frame.bottom - frame.top > 32.0 && fits(text, WORD));
-    let lines = if interval.is_some() { 14.0 } else { 7.0 };
+    let interval = interval.filter(|text| frame.bottom - frame.top > 28.0 && fits(text, WORD));
+    let lines = if interval.is_some() { 12.5 } else { 6.0 };
     let top = (frame.top + frame.bottom) / 2.0 - lines;
     let value = number(summary.mean);
     if fits(&value, STRONG) {
         canvas.text(&value, (middle, top), Anchor::Middle, STRONG);
     }
     if let Some(interval) = interval {
-        canvas.text(&interval, (middle, top + 16.0), Anchor::Middle, WORD);
+        canvas.text(&interval, (middle, top + 14.0), Anchor::Middle, WORD);
     }
     if framed {
         canvas.outline((frame.left + 1.0, frame.top + 1.0), (frame.right - 1.0, frame.bottom - 1.0), THICK, RED);

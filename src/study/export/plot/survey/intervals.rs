@@ -19,7 +19,7 @@ pub fn page(survey: &Survey) -> Option<Page<'_>> {
         (_, false) => " The best first.",
         (_, true) => " The twelve best, the best first.",
     };
-    let grey = " Grey dots are told from the best: over the same dice the 95 % interval of the difference keeps off 0.";
+    let grey = " Grey dots are significantly worse than the best.";
     let grey = if n > 1 { grey } else { "" };
     let notes = format!("{}{order}{grey}", survey.means_caption());
     let signs = legend(survey, [LegendSymbol::Interval, LegendSymbol::Half, LegendSymbol::Most]);

@@ -16,7 +16,7 @@ mod title;
 mod trends;
 
 use super::axis::Frame;
-use super::canvas::Canvas;
+use super::canvas::{Canvas, first_fitting};
 use super::legend::{LegendEntry, LegendSymbol};
 use super::number::Notation;
 use super::scenario_page::{self, Page};
@@ -29,37 +29,45 @@ use folkmoot_model::metrics::{Better, Unit};
 /// Metrics that are drawn: the first of those asked for.
 pub const MAX_METRICS: usize = 6;
 
-/// Draws one kind as SVG; `None` where it does not fit the design.
+/// Draws one kind as SVG, with as many of the metrics as fit on a page; `None` where it does not fit the design.
 ///
 /// # Errors
 /// When it cannot be drawn.
 pub fn draw(survey: &Survey, kind: Kind) -> Result<Option<String>, Error> {
-    let page = match kind {
+    let mut shorter = survey.clone();
+    let version = |drawn: usize| {
+        shorter.drawn = drawn;
+        let mut page = page(&shorter, kind)?;
+        let left_out: Vec<&str> = survey.metrics[drawn..survey.drawn].iter().map(|seen| seen.measure.id.as_str()).collect();
+        if kind != Kind::Front && !left_out.is_empty() {
+            let ids = if left_out.len() > MAX_METRICS { format!("{} more metrics", left_out.len()) } else { left_out.join(", ") };
+            page.notes += &format!(" No room for {ids}: see folkmoot plot --metric.");
+        }
+        Some(scenario_page::draw(&survey.head, page))
+    };
+    first_fitting((survey.drawn.min(1)..=survey.drawn.min(MAX_METRICS)).rev().map_while(version))
+}
+
+fn page(survey: &Survey, kind: Kind) -> Option<Page<'_>> {
+    match kind {
         Kind::Map => heat_map::page(survey),
         Kind::Ribbon => trends::ribbon(survey),
         Kind::Multiples => trends::small_panels(survey),
         Kind::Intervals => intervals::page(survey),
+        Kind::Front if !survey.rule_sets.is_empty() => Some(super::power_and_throughput::page(&survey.rule_sets)),
         Kind::Front => pareto_front::page(survey),
         Kind::Ecdf => ecdf::page(survey),
         Kind::Time => time_series::page(survey),
-    };
-    page.map(|page| scenario_page::draw(&survey.head, page)).transpose()
+    }
 }
 
-/// The picture that every sweep leaves: few settings of one lever as intervals, more of numbers as a ribbon, two levers as a map, all
-/// else as intervals; `None` where the settings are a sample, or none
-/// varies.
+/// Draws the picture that every sweep leaves; `None` where the settings are a sample, or there is only one.
 ///
 /// # Errors
 /// When it cannot be drawn.
 pub fn levers(survey: &Survey) -> Result<Option<String>, Error> {
-    let kinds: &[Kind] = match survey.levers.as_slice() {
-        [] => &[],
-        [_] if survey.settings.len() <= super::interval_rows::MAX_ROWS => &[Kind::Intervals],
-        [_] => &[Kind::Ribbon, Kind::Intervals],
-        _ => &[Kind::Map, Kind::Intervals],
-    };
-    kinds.iter().find_map(|kind| draw(survey, *kind).transpose()).transpose()
+    let kinds = survey.kinds_of_means().into_iter().filter(|kind| *kind != Kind::Multiples && survey.settings.len() > 1);
+    kinds.filter_map(|kind| draw(survey, kind).transpose()).next().transpose()
 }
 
 impl Survey {

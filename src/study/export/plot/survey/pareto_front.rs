@@ -13,9 +13,9 @@ const PLOT_HEIGHT: f64 = 400.0;
 /// Settings on the front that get their name beside them.
 const MAX_LABELS: usize = 14;
 
-const CAPTION: &str = "Blue: no other setting is better in one and as good in the other. Hollow: another is by its means, but the 95 % interval \
-    of the difference over the same dice reaches 0. Grey: another is, for sure. Crosses are 95 % intervals of the means, cut off at the frame and left out where they are wider; \
-    differences over the same dice are known better than crosses suggest. The corner that the arrow points to is best.";
+const CAPTION: &str = "Blue: no other setting is better in one metric and as good in the other. Hollow: another is, but not \
+    significantly. Grey: another is significantly better. Crosses are cut off at the frame, and left out where they are wider. Settings \
+    share their random numbers, so differences are known better than the crosses suggest.";
 
 /// Its page; `None` where no two metrics were asked for or no setting has both.
 pub fn page(survey: &Survey) -> Option<Page<'_>> {
@@ -32,7 +32,7 @@ pub fn page(survey: &Survey) -> Option<Page<'_>> {
         1 => format!("{} beats all others in {x} and {y}", survey.words(first)),
         n => format!("{n} of {} settings are the best trade-offs of {x} and {y}", dots.len()),
     };
-    let subject = if unsure > 0 { format!("{what}; of {unsure} more it is not sure") } else { what };
+    let subject = if unsure > 0 { format!("{what}; {unsure} more may be") } else { what };
     let notes = format!("{} {CAPTION}", survey.means_caption());
     Some(Page::with_title(&subject, Vec::new(), (notes, vec![PLOT_HEIGHT + panel::AXIS + 20.0]), move |canvas, rows| {
         let Frame { left, top, right, bottom } = rows[0];

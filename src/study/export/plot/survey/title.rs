@@ -19,13 +19,13 @@ fn best_setting_title(survey: &Survey, seen: &Response) -> String {
     let words = survey.words(best);
     match seen.n_best() {
         1 => format!("{name}: {end} with {words}"),
-        all if all == n => format!("{name}: no setting of {n} can be told from the others"),
+        all if all == n => format!("{name}: no significant difference between the {n} settings"),
         some => {
             let good: Vec<bool> = seen.sights.iter().map(|sight| sight.best || sight.rivals).collect();
             let levers: Vec<&str> = survey.levers.iter().map(|lever| lever.name.as_str()).collect();
             match in_common(&levers, &survey.settings, &good) {
                 Some((same, open)) => format!("{name}: {end} with {same}, whatever {open}"),
-                None => format!("{name}: {end} with {words}; {} more cannot be told from it", some - 1),
+                None => format!("{name}: {end} with {words}; {} more not significantly worse", some - 1),
             }
         }
     }

@@ -28,7 +28,7 @@ pub fn ribbon(survey: &Survey) -> Option<Page<'_>> {
     if distinct(numbers).len() < 3 || metrics.is_empty() || survey.settings.len() > SAMPLED {
         return None;
     }
-    let notes = format!("{} Filled dots cannot be told from the best, hollow ones can.", survey.means_caption());
+    let notes = format!("{} Hollow dots are significantly worse than the best.", survey.means_caption());
     let rows = vec![panel::row(RIBBON_HEIGHT); metrics.len()];
     Some(Page::with_title(&title::title(survey), legend(survey, LEGEND_ENTRIES), (notes, rows), move |canvas, rows| {
         for (seen, row) in metrics.iter().zip(rows) {
@@ -80,12 +80,12 @@ pub fn small_panels(survey: &Survey) -> Option<Page<'_>> {
     let sampled = metrics.iter().any(|seen| !seen.trends.is_empty());
     let subject = if sampled { strongest_axis_title(&metrics[0], &rows[0]) } else { title::title(survey) };
     let notes = if sampled {
-        "A panel per axis, with the share of the variance between points that it explains by itself (less what noise would), the \
+        "A panel per axis, at most nine, with the share of the variance between points that it explains by itself (less what noise would), the \
          largest first. At each place: the points near there, whatever their other values; the line is their mean with its 95 % \
          interval, nine in ten points lie in the pale band."
             .to_owned()
     } else {
-        format!("{} Filled dots cannot be told from the best of all panels, hollow ones can.", survey.means_caption())
+        format!("{} Hollow dots are significantly worse than the best of all panels.", survey.means_caption())
     };
     let tall = |parts: &Vec<Facet>| {
         panel::HEAD + parts.len().div_ceil(n_columns(parts.len())) as f64 * (TITLE_HEIGHT + FACET_HEIGHT + ROW_GAP)
@@ -123,7 +123,7 @@ fn facets(survey: &Survey, seen: &Response) -> Option<Vec<Facet>> {
             let curve = Curve { dots, classes: trend.classes.clone(), labels: None };
             Facet { title: format!("{x_axis_title}: {}", share(trend)), x_axis_title, curve }
         };
-        return Some(trends.iter().map(part).collect());
+        return Some(trends.iter().take(MAX_PANELS).map(part).collect());
     }
     let [one, other] = survey.levers.as_slice() else { return None };
     // Along the lever of more numbers, a panel for each value of the other.
@@ -184,10 +184,11 @@ fn draw_facets(canvas: &mut Canvas, room: Frame, seen: &Response, parts: &[Facet
     let up = AxisRange::covering(ends, 0.0);
     let columns = n_columns(parts.len());
     let wide = (room.right - room.left - panel::Y_MARGIN + COLUMN_GAP) / columns as f64 - COLUMN_GAP;
+    let pitch = (room.bottom - room.top) / parts.len().div_ceil(columns) as f64;
     for (idx, part) in parts.iter().enumerate() {
         let left = room.left + panel::Y_MARGIN + (idx % columns) as f64 * (wide + COLUMN_GAP);
-        let top = room.top + (idx / columns) as f64 * (TITLE_HEIGHT + FACET_HEIGHT + ROW_GAP) + TITLE_HEIGHT;
-        let frame = Frame { left, top, right: left + wide, bottom: top + FACET_HEIGHT };
+        let top = room.top + (idx / columns) as f64 * pitch + TITLE_HEIGHT;
+        let frame = Frame { left, top, right: left + wide, bottom: top + pitch - TITLE_HEIGHT - ROW_GAP };
         trend::label(canvas, (left, top - TITLE_HEIGHT + 2.0), &part.title, wide);
         let look = CurveStyle { unit: seen.measure.unit, name: &part.x_axis_title, small: true, numbered: idx % columns == 0 };
         trend::draw(canvas, frame, &part.curve, &look, [part.curve.xs(0.04), up]);

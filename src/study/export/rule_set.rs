@@ -1,0 +1,64 @@
+//! The data for plots of power and throughput, of one rule set or of several side by side.
+
+use folkmoot_base::stats::Summary;
+use folkmoot_model::metrics::{GroupBalance, PowerBalance};
+use folkmoot_model::scenario::Scenario;
+use std::collections::BTreeMap;
+
+/// What the runs of one rule set say of its power balance and throughput.
+#[derive(Clone, Debug, PartialEq)]
+pub struct RuleSetSummary {
+    /// Its name, for readers.
+    pub name: String,
+    /// Its power by group.
+    pub power: PowerBalance,
+    /// The metrics that have a value, by id.
+    pub metrics: BTreeMap<String, Summary>,
+}
+
+impl RuleSetSummary {
+    /// The most rule sets that fit in one plot.
+    pub const MAX_PER_PLOT: usize = 16;
+    /// The id of the metric for power balance.
+    pub const BALANCE: &str = "formal_power_top";
+    /// The id of the metric for throughput.
+    pub const THROUGHPUT: &str = "delivered_value_per_month";
+    /// The id of the metric for the typical wait.
+    pub const WAIT: &str = "delay_median_days";
+
+    /// Summarises a scenario from the metrics of its runs.
+    pub fn new(name: &str, scenario: &Scenario, metrics: BTreeMap<String, Summary>) -> RuleSetSummary {
+        let power = PowerBalance::new(scenario, |id| metrics.get(id).map(|summary| summary.mean));
+        RuleSetSummary { name: name.to_owned(), power, metrics }
+    }
+
+    /// Summarises a point of a sweep, whose groups are known only by their metrics; `names` holds their names for readers.
+    pub fn of_setting(name: &str, names: &BTreeMap<String, String>, metrics: BTreeMap<String, Summary>) -> RuleSetSummary {
+        let group = |(id, summary): (&String, &Summary)| {
+            let group = id.strip_prefix("formal_power_").filter(|_| id != Self::BALANCE)?;
+            Some(GroupBalance {
+                group: group.to_owned(),
+                name: names.get(group).cloned().unwrap_or_else(|| group.replace('_', " ")),
+                members: 0,
+                money_given: None,
+                formal_power: Some(summary.mean),
+                decisions_swung: None,
+                dependence: None,
+            })
+        };
+        let top_member = metrics.get(Self::BALANCE).map(|summary| summary.mean);
+        let power = PowerBalance { groups: metrics.iter().filter_map(group).collect(), top_member, funder_dependence: None };
+        RuleSetSummary { name: name.to_owned(), power, metrics }
+    }
+
+    /// Returns whether the plots of rule sets use a metric.
+    pub fn uses(id: &str) -> bool {
+        let families = ["formal_power_", "swung_share_", "money_share_", "dependency_", "decisive_share_"];
+        [Self::THROUGHPUT, Self::WAIT, "funder_dependence"].contains(&id) || families.iter().any(|family| id.starts_with(family))
+    }
+
+    /// Returns the mean of a metric, if it has a value.
+    pub fn mean(&self, id: &str) -> Option<f64> {
+        self.metrics.get(id).map(|summary| summary.mean)
+    }
+}
