@@ -31,6 +31,8 @@ for (const { name, slide, ...look } of looks) {
     await tab.keyboard.press('Tab')
     await tab.keyboard.press('Enter')
     if (!(await tab.locator('#slide').isVisible())) fault('the first link does not open the slide')
+    const tall = await tab.locator('#slide').evaluate((slide) => slide.scrollHeight - slide.clientHeight)
+    if (tall > 0) fault(`${tall} px taller than the screen`)
   }
   const wide = await tab.evaluate(() => document.documentElement.scrollWidth - innerWidth)
   if (wide > 0) fault(`${wide} px wider than the screen`)

@@ -1,113 +1,206 @@
 //! The page that funders get: what it says is true of what came out, and a browser shows nothing but that.
 
+use serde_json::{Value, json};
 use std::fs;
-use std::path::Path;
-use std::process::Command;
+use std::process::{Command, Output};
 
-const PARTNERSHIP: &str = "scenarios/partnership.toml";
-const FREE: &str = "scenarios/all_honest.toml";
-
-/// What the terminal says, and the page. No browser is looked for.
-fn written(folder: &Path, args: &[&str]) -> (String, String) {
-    let out = folder.to_str().expect("a path in letters");
-    let mut command = Command::new(env!("CARGO_BIN_EXE_folkmoot"));
-    let done = command
-        .arg("brief")
-        .args(args)
-        .args(["--out", out])
-        .env("FOLKMOOT_BROWSER", "none")
-        .output()
-        .expect("the program starts");
-    assert!(done.status.success(), "{}", String::from_utf8_lossy(&done.stderr));
-    let page = fs::read_to_string(folder.join("brief.html")).expect("it writes a page");
-    (String::from_utf8(done.stdout).expect("it prints text"), page)
-}
-
-/// Two rule sets that differ in their names.
-const SAME: [&str; 2] = ["--with", "Twin:title=\"Twin\""];
-
-#[test]
-fn rules_that_are_the_same_make_no_difference() {
-    let folder = tempfile::tempdir().expect("there is room");
-    let (said, page) = written(folder.path(), &[&[PARTNERSHIP, "--quick", "--trials", "20"][..], &SAME].concat());
-    assert!(said.starts_with("These rules make no difference here\n"), "{said}");
-    assert!(!page.contains("One attempt"), "no request ends differently");
-}
-
-#[test]
-fn where_nobody_steals_no_row_is_about_theft() {
-    let folder = tempfile::tempdir().expect("there is room");
-    let (_, page) = written(folder.path(), &[&[FREE, "--quick", "--trials", "20"][..], &SAME].concat());
-    assert!(page.contains("Assumed: everybody is honest.") && page.contains("Wait for a decision"));
-    assert!(!page.contains("Money stolen") && !page.contains("Dishonest requests"));
-}
-
-#[test]
-fn a_few_trials_are_too_few_to_tell() {
-    let folder = tempfile::tempdir().expect("there is room");
-    let seldom = "Seldom:bodies.core.meets.every=\"14 days\"";
-    let (said, _) = written(folder.path(), &[PARTNERSHIP, "--quick", "--trials", "2", "--with", seldom]);
-    assert!(said.contains("too close to call"), "{said}");
-}
-
-/// Members who hardly ever fill a quorum.
+/// One large funder and four small ones, who vote on the work of one team.
 const MEMBERS: &str = r#"
 schema = 1
-title = "A third must vote"
-question = "Does a quorum stop good work?"
-horizon = "1 year"
+title = "Equal votes"
+question = "Who should decide?"
+horizon = "120 days"
 seed = 7
-[people.members]
-archetype = "community_member"
-count = 30
+[people.patron]
+archetype = "strategic_partner"
+count = 1
 seats = ["members"]
-pledge = 1_800
+pledge = 90_000
+[people.members]
+archetype = "strategic_partner"
+count = 4
+seats = ["members"]
+pledge = 2_000
 [bodies.members]
 kind = "community"
 [cells.workshop]
 members = 4
 work = { arrivals = "4 per month", size = 400 }
 [[decisions.operational.route]]
-vote = { body = "members", period = "7 days", quorum = { participation = "30%" } }
+vote = { body = "members", period = "14 days", quorum = { participation = "20%" } }
 "#;
 
-#[test]
-fn good_work_that_is_stopped_decides_where_no_money_is_lost() {
+/// A rule set that is faster, and in which the large funder decides alone.
+const PATRON: [&str; 4] = [
+    "--with",
+    "Patron:decisions.operational.route.vote.vote.weight=\"contribution\"",
+    "--with",
+    "Patron:decisions.operational.route.vote.vote.period=\"2 days\"",
+];
+
+/// A rule set that differs only in its name.
+const TWIN: [&str; 2] = ["--with", "Twin:title=\"Twin\""];
+
+const QUICK: [&str; 3] = ["--quick", "--trials", "20"];
+
+/// Runs `brief` on [`MEMBERS`] without a browser, and returns its output and the page, if it wrote one.
+fn brief(args: &[&[&str]]) -> (Output, String) {
     let folder = tempfile::tempdir().expect("there is room");
-    let file = folder.path().join("members.toml");
-    fs::write(&file, MEMBERS).expect("the file can be written");
-    let few = "Few must vote:decisions.operational.route.vote.vote.quorum.participation=\"5%\"";
-    let file = file.to_str().expect("a path in letters");
-    let (said, _) = written(&folder.path().join("page"), &[file, "--with", few, "--quick", "--trials", "40"]);
-    assert!(said.starts_with("\u{2018}Few must vote\u{2019} is better: it stops "), "{said}");
-    assert!(said.contains(" of 100 good requests, not "), "{said}");
+    fs::write(folder.path().join("members.toml"), MEMBERS).expect("the file can be written");
+    let mut command = Command::new(env!("CARGO_BIN_EXE_folkmoot"));
+    command.current_dir(&folder).args(["brief", "members.toml"]).args(args.concat()).env("FOLKMOOT_BROWSER", "none");
+    let done = command.output().expect("the program starts");
+    let page = fs::read_to_string(folder.path().join("output/brief/brief.html")).unwrap_or_default();
+    (done, page.replace('\u{a0}', " "))
+}
+
+/// What the terminal says, and the page.
+fn written(args: &[&[&str]]) -> (String, String) {
+    let (done, page) = brief(args);
+    assert!(done.status.success(), "{}", String::from_utf8_lossy(&done.stderr));
+    (String::from_utf8(done.stdout).expect("it prints text"), page)
+}
+
+fn report(args: &[&[&str]]) -> (Value, String) {
+    let (json, page) = written(&[args, &[&["--json"]]].concat());
+    (serde_json::from_str(&json).expect("it prints JSON"), page)
+}
+
+fn items(list: &Value) -> &[Value] {
+    list.as_array().expect("a list")
+}
+
+fn text(value: &Value) -> &str {
+    value.as_str().expect("a string")
+}
+
+/// Returns the part of a page between two pieces of its markup.
+fn between<'p>(page: &'p str, start: &str, end: &str) -> &'p str {
+    page.split_once(start).and_then(|(_, rest)| rest.split_once(end)).unwrap_or_else(|| panic!("no {start}")).0
+}
+
+const TICK: &str = "class=\"tick\"";
+
+#[test]
+fn the_recommendation_follows_the_priority_and_the_page_names_the_order_that_changes_it() {
+    let (said, _) = written(&[&PATRON, &QUICK]);
+    assert!(said.starts_with("Choose ‘Equal votes’: it shares power more evenly"), "{said}");
+    assert!(said.contains("But it ") && said.contains(" later"), "{said}");
+    assert!(said.contains("Our priorities, in order: power, delivery, safety, speed."), "{said}");
+    assert!(said.contains("speed comes first, choose ‘Patron’."), "{said}");
+    let (said, page) = written(&[&PATRON, &QUICK, &["--priority", "speed"]]);
+    assert!(said.starts_with("Choose ‘Patron’: it decides "), "{said}");
+    assert!(said.contains("But it shares power less evenly") && said.contains("the patron can block all work"), "{said}");
+    assert!(said.contains("Our priorities, in order: speed, power, delivery, safety."), "{said}");
+    assert!(between(&page, "id=\"slide\"", "</table>").contains("Typical wait"), "the slide shows what its title claims");
+}
+
+#[test]
+fn other_assumptions_are_judged_by_the_same_priority() {
+    let (json, _) = report(&[&PATRON, &["--trials", "20", "--priority", "speed"]]);
+    let steps = items(&json["results"]["asked"]).iter().flat_map(|asked| items(&asked["steps"]));
+    let winners: Vec<_> = steps.map(|step| (&step["best"], text(&step["decided_by"]))).collect();
+    assert!(winners.len() > 20 && winners.iter().all(|(best, row)| **best == 1 && row.starts_with("delay_")), "{winners:?}");
+    assert_eq!(json["sensitivity"]["reversals"], json!([]));
+}
+
+#[test]
+fn the_json_has_the_numbers_and_ticks_of_the_page() {
+    let (json, page) = report(&[&PATRON, &QUICK]);
+    assert_eq!(json["recommendation"]["rule_set"], "Equal votes");
+    assert_eq!(json["recommendation"]["decided_by"], "formal_power_top");
+    assert_eq!(json["priority"], json!(["power", "delivery", "safety", "speed"]));
+    let speed_first = items(&json["other_orders"]).iter().filter(|order| order["priority"][0] == "speed");
+    assert_eq!(Vec::from_iter(speed_first.map(|order| text(&order["rule_set"]))), ["Patron"; 6]);
+    let shown: Vec<&Value> = items(&json["rows"]).iter().filter(|row| row["is_shown"] == true).collect();
+    let rows: Vec<&str> = between(&page, "class=\"compared\"", "</table>").split("role=\"rowheader\"").skip(1).collect();
+    assert_eq!(shown.len(), rows.len());
+    for (row, markup) in shown.iter().zip(rows) {
+        assert!(markup.contains(text(&row["label"])), "{row}");
+        for (value, cell) in items(&row["values"]).iter().zip(markup.split("<td").skip(1)) {
+            assert_eq!((between(cell, "</svg>", "<"), cell.contains(TICK)), (text(&value["text"]), value["tick"] == true));
+        }
+    }
+    // Five equal votes, and a member with 90 of 98 votes.
+    let top = items(&json["power_balance"]).iter().map(|balance| format!("{:.2}", balance["top_member"].as_f64().unwrap_or(0.0)));
+    assert_eq!(Vec::from_iter(top), ["0.20", "1.00"]);
+    assert_eq!(Vec::from_iter(items(&shown[0]["values"]).iter().map(|value| text(&value["text"]))), ["20 %", "100 %"]);
+}
+
+#[test]
+fn a_significant_difference_that_is_too_small_to_count_gets_no_tick() {
+    let (json, page) = report(&[&["--with", "Longer:decisions.operational.route.vote.vote.period=\"17 days\""], &QUICK]);
+    let row = |id: &str| items(&json["rows"]).iter().find(|row| row["id"] == id).expect("a row");
+    let cells = |id: &str| Vec::from_iter(items(&row(id)["values"]).iter().map(|it| (text(&it["text"]), it["tick"] == true)));
+    assert_eq!(cells("delay_median_censored_days"), [("14 days", true), ("17 days", false)]);
+    assert_eq!(cells("delay_p90_censored_days"), [("14 days", false), ("17 days", false)], "long waits count from a week");
+    assert!(!between(&page, "Long wait", "</tr>").contains(TICK));
+}
+
+#[test]
+fn rules_that_are_the_same_make_no_difference_and_get_no_tick() {
+    let (said, page) = written(&[&TWIN, &QUICK]);
+    assert!(said.starts_with("These rules make no difference here\n"), "{said}");
+    assert!(!page.contains(TICK));
+}
+
+#[test]
+fn an_attack_is_presented_as_a_test_and_honest_removes_every_word_of_it() {
+    let plan = r#"[{ self_deal = { share_of_pool = "5%", diverted = "50%", every = "30 days" } }]"#;
+    let attack = format!(r#"adversary={{ insiders = {{ group = "members", seats = 2 }}, plan = {plan} }}"#);
+    let (_, page) = written(&[&PATRON, &QUICK, &["--set", &attack]]);
+    assert!(page.contains("we suppose that two of the members are dishonest") && page.contains("Money lost in the attack test"));
+    assert!(between(&page, "<h1>", "</h1>").contains("shares power"));
+    let (_, page) = written(&[&PATRON, &QUICK, &["--set", &attack, "--honest"]]);
+    let page = between(&page, "<main>", "<footer");
+    assert!(page.contains("nobody is dishonest") && page.contains("Funders who leave"));
+    assert_eq!(["attack", "steal", "stole", "theft", "Money lost"].into_iter().find(|word| page.contains(word)), None);
+}
+
+#[test]
+fn an_unknown_or_repeated_priority_is_refused_with_a_hint() {
+    for (list, hint) in
+        [("power,sped", "did you mean `speed`?"), ("speed,speed", "remove one"), ("", "separate them with commas")]
+    {
+        let (done, page) = brief(&[&TWIN, &["--priority", list, "--json"]]);
+        let said = String::from_utf8_lossy(&[done.stdout, done.stderr].concat()).into_owned();
+        assert!(done.status.code() == Some(2) && page.is_empty() && said.contains(&format!("\"hint\":\"{hint}")), "{said}");
+    }
+}
+
+#[test]
+fn a_few_trials_are_too_few_to_tell() {
+    let (said, page) = written(&[&PATRON, &["--quick", "--trials", "19"]]);
+    assert!(said.contains("too close to call") && said.contains("too few") && !page.contains(TICK), "{said}");
+}
+
+#[test]
+fn a_quorum_that_stops_good_work_loses_on_delivery() {
+    let all = "All must vote:decisions.operational.route.vote.vote.quorum.participation=\"100%\"";
+    let (json, _) = report(&[&["--with", all, "--priority", "delivery"], &QUICK]);
+    assert_eq!(json["recommendation"]["rule_set"], "Equal votes");
+    assert_eq!(json["recommendation"]["priority"], "delivery");
 }
 
 #[test]
 fn rules_that_differ_are_never_told_as_the_same() {
-    let folder = tempfile::tempdir().expect("there is room");
-    let file = folder.path().join("members.toml");
-    fs::write(&file, MEMBERS).expect("the file can be written");
-    let file = file.to_str().expect("a path in letters");
     let cases = [
         ("on_lapse={ revise = { at_most = 1, takes = \"1 day\" } }", "if too few vote, it goes back to be changed"),
         ("vote.rounding=\"floor\"", "The same, but rounding: floor."),
     ];
     for (edit, told) in cases {
         let with = format!("Other:decisions.operational.route.vote.{edit}");
-        let (_, page) = written(&folder.path().join("page"), &[file, "--with", &with, "--quick", "--trials", "2"]);
+        let (_, page) = written(&[&["--with", &with, "--quick", "--trials", "2"]]);
         assert!(page.contains(told) && !page.contains("The same rules"), "{edit}: {told}");
     }
 }
 
 #[test]
 fn the_page_asks_nobody_and_runs_nothing() {
-    let folder = tempfile::tempdir().expect("there is room");
-    let with = "<script>alert(1)</script>:bodies.core.meets.every=\"14 days\"";
-    let (_, page) = written(folder.path(), &[PARTNERSHIP, "--quick", "--trials", "20", "--with", with]);
+    let with = ["--with", "<script>alert(1)</script>:decisions.operational.route.vote.vote.period=\"2 days\""];
+    let (_, page) = written(&[&with, &["--quick", "--trials", "30"]]);
     assert!(page.contains("&#60;script&#62;alert(1)&#60;/script&#62;"), "the name stands there as it was typed");
     assert!(!page.contains("<script") && !page.contains("http") && page.len() < 1_000_000);
-    let again = tempfile::tempdir().expect("there is room");
-    let (_, one) = written(again.path(), &[PARTNERSHIP, "--quick", "--trials", "20", "--with", with, "--threads", "1"]);
+    let (_, one) = written(&[&with, &["--quick", "--trials", "30", "--threads", "1"]]);
     assert!(page == one, "threads change nothing");
 }

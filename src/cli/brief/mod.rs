@@ -11,7 +11,7 @@ use super::scenario::EditOptions;
 use super::variant::{self, Alternative, Files};
 use super::{Failure, Output, messages, result_folders};
 use crate::error::Error;
-use crate::experiment::brief::{BriefRequest, brief};
+use crate::experiment::brief::{BriefRequest, Priorities, brief};
 use crate::export::brief::html;
 use crate::folder::{csv_table, refuse_results, withdraw};
 use crate::report::brief::{AssumptionsReport, BriefReport, PageOptions};
@@ -24,19 +24,27 @@ Examples:
   folkmoot new partnership
   folkmoot new board_approval
   folkmoot brief partnership.toml board_approval.toml --trials 200
+  folkmoot brief partnership.toml board_approval.toml --quick --honest --priority speed,delivery
   folkmoot brief partnership.toml --quick --out week \\
       --with 'A week to object:decisions.operational.route.review.optimistic.window=\"7 days\"'
 
 The page recommends a rule set, and states its drawbacks and the assumptions behind the choice.
-Rule sets are compared on these criteria, in order. Smaller differences than these count as ties:
-  organisations that end in a standstill               10 percentage points
-  money lost to theft (after recovery) and audits      1 % of all money
-  proposals left undecided, or accepted but unfunded   15 percentage points
-  good proposals blocked                               5 percentage points
-  bad proposals paid                                   5 percentage points
-  time to a decision                                   1 day
+The first difference that is significant and larger than its threshold decides, in the order of
+--priority. Thresholds are 5 percentage points unless stated:
+  power      the top member's formal power; groups that can block all work (half a group on
+             average); decisions that teams take alone; dependence on the largest funder
+  delivery   value delivered (5 %); requests left undecided, or unfunded (15 points); good requests
+             rejected; bad ideas funded
+  safety     runs that end in a standstill (10 points); money lost to theft and audits (1 % of all
+             money); funders who leave
+  speed      the typical wait (1 day); the long wait (7 days)
 Each assumption is halved and doubled for all rule sets, using common random numbers. The page shows
 the assumptions that would change the recommendation.
+
+With --json: {rule_sets, recommendation: {rule_set, runner_up, tied, priority, decided_by, is_sure,
+loses_on}, priority, other_orders: [{priority, rule_set}], rows: [{id, label, priority,
+more_is_better, threshold, is_shown, values: [{value, interval, text, tick}]}], power_balance,
+sensitivity: {n_varied, reversals}, page, results}. The page is written too.
 
 `title = \"Partners can object\"`, `currency = \"€\"` and a `[names]` table in a scenario set labels.
 The result folder contains brief.html, which is self-contained, and also brief.pdf and brief.png if
@@ -52,6 +60,10 @@ pub struct Args {
     files: Files,
     #[command(flatten)]
     sets: EditOptions,
+    /// What decides the recommendation, most important first; those omitted follow in the default order [default:
+    /// power,delivery,safety,speed]
+    #[arg(long, value_name = "LIST")]
+    priority: Option<String>,
     /// Number of runs for each rule set [default: 1000; with --quick 200]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(2..=100_000))]
     trials: Option<u64>,
@@ -71,6 +83,9 @@ pub struct Args {
     /// Result folder
     #[arg(long, value_name = "DIR", default_value = "output/brief")]
     out: PathBuf,
+    /// Print one JSON object instead of text
+    #[arg(long)]
+    json: bool,
 }
 
 /// Who reads the page, beside those who decide.
@@ -88,6 +103,7 @@ const SCREENING_RUNS: u64 = 50;
 /// # Errors
 /// What is wrong with the request, a scenario, the folder or the machine.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+    let priority = args.priority.as_deref().map(Priorities::parse).transpose()?.unwrap_or_default();
     let variants = variant::load_all(&args.files, &args.sets, args.seed)?;
     let browsers = browser::Browsers::from_environment()?;
     refuse_results(&args.out)?;
@@ -96,21 +112,23 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         names: variants.iter().map(Alternative::title).collect(),
         changes: variants.iter().map(|variant| variant.describe_changes(&variants[0])).collect(),
         for_researchers: args.readers.is_some(),
-        command: reproducing_command(args, trials, variants[0].scenario.seed),
+        command: reproducing_command(args, priority, trials, variants[0].scenario.seed),
     };
-    let compute =
-        |request: &BriefRequest, progress: &mut dyn FnMut(usize)| BriefReport::compute(request, &options, &STOP, progress);
+    let compute = |request: &BriefRequest, progress: &mut dyn FnMut(usize)| {
+        BriefReport::compute_by_priority(request, priority, &options, &STOP, progress)
+    };
     let report = run_with_progress(&variants, trials, if args.quick { 0 } else { SCREENING_RUNS }, args.threads, compute)?;
     let page = &report.page;
-    let summary = format!("{}\n{}", page.finding, format!("{} {}", page.price, page.condition).trim());
-    let output = Output::from_text(format!("{}\n", summary.trim_end())).file("brief.html", html(page).into_bytes());
+    let summary = [page.finding.as_str(), format!("{} {}", page.price, page.condition).trim(), &page.decide].map(str::to_owned);
+    let text = || summary.iter().filter(|line| !line.is_empty()).fold(String::new(), |text, line| text + line + "\n");
+    let output = Output::new(args.json, text, || &report).file("brief.html", html(page).into_bytes());
     // An empty file removes the table of an earlier page.
     let output = output.file("trials.csv", if options.for_researchers { report.trials_csv() } else { Vec::new() });
     let file = args.out.join("brief.html");
     result_folders::report_set_aside(&withdraw(&args.out, &print::PRINTED_FILES)?);
     output.deliver(&args.out, &file)?;
     // Tables for researchers take as many sheets as they need.
-    let n_sheets = 1 + usize::from(page.power.is_some() || !page.timeline.is_empty());
+    let n_sheets = 1 + usize::from(page.attempt.is_some() || !page.timeline.is_empty());
     print::print(&browsers, &file, if options.for_researchers { usize::MAX } else { n_sheets })?;
     if args.quick {
         messages::say("omit --quick to see which assumptions would change the recommendation");
@@ -154,10 +172,11 @@ pub fn assumptions(
 }
 
 /// Returns the command that reproduces the page. Absolute paths are reduced to file names, because the page is for other people.
-fn reproducing_command(args: &Args, trials: u64, seed: u64) -> String {
+fn reproducing_command(args: &Args, priority: Priorities, trials: u64, seed: u64) -> String {
     let bare = |path: &Path| path.file_name().filter(|_| path.is_absolute()).map(PathBuf::from);
     let names = args.files.scenarios.iter().map(|path| bare(path).unwrap_or_else(|| path.clone()).display().to_string());
     let line = Line::new("brief").words(names).option("--with", &args.files.with).sets(&args.sets);
+    let line = line.option("--priority", (priority != Priorities::default()).then(|| priority.join(",")));
     let line = line.option("--for", args.readers.map(|_| "researchers")).flag("--quick", args.quick);
     line.option("--seed", [seed]).option("--trials", [trials]).0
 }

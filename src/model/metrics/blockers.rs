@@ -5,7 +5,7 @@
 
 use crate::scenario::{Scenario, Source};
 use crate::world::World;
-use folkmoot_base::rules::route::{Judge, advance, begin};
+use folkmoot_base::rules::route::{Judge, advance, begin, bypass};
 use folkmoot_base::rules::{Asks, Count, Ending, Facts, GroupFacts, Route, Side, Stage, Step};
 use folkmoot_base::units::{Money, Ratio, SourceId, StageId, Ticks};
 
@@ -22,6 +22,11 @@ struct RouteBlockCheck<'w> {
 
 /// How many groups can, with the seats as they are now; `None` where nobody works, and where not even everybody together passes something.
 pub fn count(scenario: &Scenario, world: &World) -> Option<usize> {
+    blocking_groups(scenario, world).map(|groups| groups.len())
+}
+
+/// Returns the indices of the groups that the metric `blocking_groups` counts, with the seats as they are now.
+pub fn blocking_groups(scenario: &Scenario, world: &World) -> Option<Vec<usize>> {
     let n_groups = scenario.groups.len();
     let mut walks: Vec<RouteBlockCheck> = Vec::new();
     let is_open = |source: &Source| source.cell().is_some_and(|cell| world.teams()[cell.idx()].is_open);
@@ -42,7 +47,7 @@ pub fn count(scenario: &Scenario, world: &World) -> Option<usize> {
     }
     let passes = !walks.iter().any(|walk| walk.is_blocked());
     let stopping = |group: &usize| walks.iter().all(|walk| RouteBlockCheck { group: *group, ..*walk }.is_blocked());
-    (passes && !walks.is_empty()).then(|| (0..n_groups).filter(stopping).count())
+    (passes && !walks.is_empty()).then(|| (0..n_groups).filter(stopping).collect())
 }
 
 impl RouteBlockCheck<'_> {
@@ -55,7 +60,10 @@ impl RouteBlockCheck<'_> {
         match step {
             Step::Enter(stage) | Step::Escalate(stage) => {
                 let here = 1_u64 << (stage.idx() % 64);
-                entered & here == 0 && self.is_blocked_from(stage, entered | here)
+                let other_way = bypass(self.route, step, self.proposal_cost);
+                entered & here == 0
+                    && self.is_blocked_from(stage, entered | here)
+                    && other_way.is_none_or(|other| self.is_blocked_after(other, entered | here))
             }
             Step::Revise(..) | Step::Passed => false,
             Step::Rejected | Step::Lapsed | Step::Withdrawn => true,

@@ -1,10 +1,10 @@
 //! The brief's technical details: every number with its interval, every assumption, and what a paper must report.
 
 use super::context::Context;
-use crate::experiment::brief::{LEVEL, Reply, Row, Trials, bounds};
+use super::{criteria, figures};
+use crate::experiment::brief::{Reply, Row, Trials, bounds};
 use crate::export::brief::{Appendix, Set};
 use crate::folder::csv_table;
-use crate::stats::{proportion, quantile_interval, t_interval};
 
 /// Returns a criterion's name, the id of its metric and its unit.
 fn criterion_labels(row: Row) -> [&'static str; 3] {
@@ -18,6 +18,12 @@ fn criterion_labels(row: Row) -> [&'static str; 3] {
         Row::Wait => ["wait for a decision", "delay_median_days", "days, median of a trial"],
         Row::Long => ["long waits", "delay_p90_days", "days, nine in ten of a trial"],
         Row::Failed => ["organisations that fail", "survived", "% of trials"],
+        Row::Power => ["formal power of the top member", row.id(), "%"],
+        Row::Blockers => ["groups that can block all work", row.id(), "count"],
+        Row::Autonomy => ["decisions taken locally", row.id(), "% of decisions"],
+        Row::Dependence => ["dependence on a funder", row.id(), "% of planned spending"],
+        Row::Value => ["value delivered", row.id(), "merit per 30 days"],
+        Row::Left => ["funders who left", row.id(), "% of funders"],
     }
 }
 
@@ -33,9 +39,16 @@ fn labels_in(context: &Context, row: Row) -> [&'static str; 3] {
 
 /// Formats a value of a criterion: shares as percentages, with two decimals below 1 000.
 fn format_value(row: Row, value: f64) -> String {
-    let value = if row == Row::Taken || row.is_wait() { value } else { 100.0 * value };
+    let value = if matches!(row, Row::Taken | Row::Value | Row::Blockers) || row.is_wait() { value } else { 100.0 * value };
     let digits = if value.abs() >= 1000.0 { 0 } else { 2 };
     format!("{value:.digits$}")
+}
+
+/// Returns the criteria of the appendix: all of them, but those about dishonest requests only if there are any.
+fn listed_rows(context: &Context) -> impl Iterator<Item = Row> {
+    let is_listed =
+        |row: &Row| !matches!(row, Row::Taken | Row::Paid) || context.has_attack() || criteria::is_shown(context, *row);
+    criteria::ordered_rows(context).into_iter().filter(is_listed)
 }
 
 /// Builds the tables of the appendix.
@@ -53,15 +66,7 @@ pub fn tables(context: &Context) -> Vec<Appendix> {
 fn means_table(context: &Context) -> Appendix {
     let trials = context.trials;
     let cell = |set: usize, row: Row| {
-        let mut values = trials.values(set, row);
-        let interval = match row {
-            Row::Failed => proportion(values.iter().filter(|value| **value >= 0.5).count(), values.len(), LEVEL),
-            Row::Wait | Row::Long => {
-                values.sort_by(f64::total_cmp);
-                quantile_interval(&values, 0.5, LEVEL)
-            }
-            _ => t_interval(&values, LEVEL),
-        };
+        let (values, interval) = (trials.values(set, row), figures::interval(trials, set, row));
         let mean = trials.typical(set, row).map_or_else(|| "no value".to_owned(), |mean| format_value(row, mean));
         let interval =
             interval.map_or_else(String::new, |it| format!(" ({} to {})", format_value(row, it.low), format_value(row, it.high)));
@@ -76,7 +81,7 @@ fn means_table(context: &Context) -> Appendix {
     Appendix {
         title: format!("Means over {} trials, of waits the middle trial; in brackets 95 % intervals", trials.n()),
         head: ["what is compared".to_owned()].into_iter().chain(context.names.to_vec()).collect(),
-        rows: Row::ALL.map(line).to_vec(),
+        rows: listed_rows(context).map(line).collect(),
     }
 }
 
@@ -88,12 +93,16 @@ fn differences_table(context: &Context) -> Appendix {
         let (low, high) = bounds(&found);
         format!("{} ({} to {})", format_value(row, found.difference), format_value(row, low), format_value(row, high))
     };
-    let line =
-        |row: Row| [labels_in(context, row)[0].to_owned()].into_iter().chain(others.iter().map(|&set| cell(set, row))).collect();
+    let line = |row: Row| {
+        let [name, threshold] = [labels_in(context, row)[0].to_owned(), format_value(row, trials.matters(row))];
+        [name].into_iter().chain(others.iter().map(|&set| cell(set, row))).chain([threshold]).collect()
+    };
+    let head =
+        ["what is compared"].into_iter().chain(others.iter().map(|&set| context.names[set].as_str())).chain(["counts above"]);
     Appendix {
-        title: format!("Less what {} has, trial by trial under the same dice", context.name(best)),
-        head: ["what is compared".to_owned()].into_iter().chain(others.iter().map(|&set| context.names[set].clone())).collect(),
-        rows: Row::ALL.map(line).to_vec(),
+        title: format!("Differences from {}, paired by common random numbers", context.name(best)),
+        head: head.map(str::to_owned).collect(),
+        rows: listed_rows(context).map(line).collect(),
     }
 }
 
@@ -102,12 +111,13 @@ pub fn assumption_rows(context: &Context) -> Vec<Vec<String>> {
     let (names, asked) = (context.names, &context.brief.asked);
     let head = ["question", "answer", "best choice"].map(str::to_owned).into_iter();
     let columns = ["money stolen", "days of waiting"].map(|what| names.iter().map(move |name| format!("{what}: {name}")));
-    let mut rows: Vec<Vec<String>> = vec![head.chain(columns.into_iter().flatten()).chain(["trials".to_owned()]).collect()];
+    let mut rows: Vec<Vec<String>> =
+        vec![head.chain(columns.into_iter().flatten()).chain(["trials", "decided by"].map(str::to_owned)).collect()];
     let row = |question: &str, answer: &str, step: &Reply| {
         let taken = (0..names.len()).map(|set| format_value(Row::Taken, step.taken(set)));
         let days = |wait: Option<f64>| wait.map_or_else(String::new, |wait| format_value(Row::Wait, wait));
         let wait = step.means.iter().map(|means| days(means[Row::Wait as usize]));
-        let n = [step.n.to_string()];
+        let n = [step.n.to_string(), step.decided_by.map_or("", Row::id).to_owned()];
         [question.to_owned(), answer.to_owned(), names[step.best].clone()].into_iter().chain(taken).chain(wait).chain(n).collect()
     };
     let baseline = asked.first().and_then(|asked| asked.steps.iter().find(|step| step.assumed));
@@ -125,7 +135,8 @@ const ADJUSTMENTS: [&str; 2] = ["money_recovered", "control_cost"];
 pub fn trials_csv(trials: &Trials, sets: &[Set]) -> Vec<u8> {
     let head =
         ["trial", "rule_set"].map(str::to_owned).into_iter().chain(Row::ALL.map(|row| criterion_labels(row)[1].to_owned()));
-    let head = head.chain(ADJUSTMENTS.map(str::to_owned));
+    let further = &Row::COMPARED[Row::ALL.len()..];
+    let head = head.chain(ADJUSTMENTS.into_iter().chain(further.iter().map(|row| row.id())).map(str::to_owned));
     let adjustments = Vec::from_iter((0..trials.sets()).map(|set| ADJUSTMENTS.map(|id| trials.control_values(set, id))));
     let record = |trial: usize, set: usize| {
         let [recovered, fees] = adjustments[set].each_ref().map(|values| values[trial]);
@@ -136,8 +147,8 @@ pub fn trials_csv(trials: &Trials, sets: &[Set]) -> Vec<u8> {
             _ => value,
         };
         let values = Row::ALL.map(|row| trials.value(set, trial, row).map(|value| metric(row, value)));
-        let cells =
-            values.into_iter().chain([recovered, fees]).map(|value| value.map_or_else(String::new, |value| value.to_string()));
+        let values = values.into_iter().chain([recovered, fees]).chain(further.iter().map(|row| trials.value(set, trial, *row)));
+        let cells = values.map(|value| value.map_or_else(String::new, |value| value.to_string()));
         [trial.to_string(), sets[set].name.clone()].into_iter().chain(cells).collect::<Vec<String>>()
     };
     let rows = (0..trials.n()).flat_map(|trial| (0..trials.sets()).map(move |set| (trial, set)));
@@ -182,7 +193,7 @@ fn reporting_checklist(context: &Context) -> Appendix {
         ),
         (
             "Experimentation (STRESS 4)",
-            format!("{} trials of each rule set; trial r of all of them meets the same dice. Root of all randomness: {}. Left out of the numbers: {warm_up}.",
+            format!("{} trials of each rule set; trial r of all of them uses the same random numbers. Seed: {}. Left out of the numbers: {warm_up}.",
                 context.trials.n(), first.seed),
         ),
         (

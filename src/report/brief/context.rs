@@ -1,13 +1,11 @@
 //! The results that every section of the brief reads, and the differences that several sections quote.
 
-use super::numbers::{money, of_hundred, round_to_interval};
+use super::numbers::{money, round_to_interval};
 use super::verdict::Verdict;
 use crate::experiment::brief::{Brief, LEVEL, Row, Trials, bounds};
+use crate::metrics::PowerBalance;
 use crate::scenario::Scenario;
 use crate::stats::t_interval;
-
-/// The shortest difference in waiting time that is mentioned, in days.
-pub const HALF_A_DAY: f64 = 0.5;
 
 /// The rule sets and their results. A rule set is identified by its index.
 pub struct Context<'a> {
@@ -23,13 +21,32 @@ pub struct Context<'a> {
     pub verdict: Verdict,
     /// The metrics of the sanctions, audits and instalments that any rule set has.
     pub controls: Vec<&'static str>,
+    /// By rule set, who gives the money and who holds power.
+    pub balances: Vec<PowerBalance>,
 }
 
 impl<'a> Context<'a> {
     pub fn new(scenarios: &'a [Scenario], names: &'a [String], brief: &'a Brief) -> Self {
         let Brief { trials, choice, .. } = brief;
         let controls = crate::metrics::control_metrics(scenarios);
-        Context { scenarios, names, brief, trials, best: choice.best, next: choice.next, verdict: Verdict::new(brief), controls }
+        let balances = scenarios.iter().enumerate().map(|(set, scenario)| trials.power_balance(set, scenario)).collect();
+        let (best, next) = (choice.best, choice.next);
+        Context { scenarios, names, brief, trials, best, next, verdict: Verdict::new(brief), controls, balances }
+    }
+
+    /// Returns the indices of the rule sets.
+    pub fn sets(&self) -> std::ops::Range<usize> {
+        0..self.scenarios.len()
+    }
+
+    /// Returns the recommended rule set; `None` if the best ones tie.
+    pub fn recommended(&self) -> Option<usize> {
+        self.verdict.is_clear().then_some(self.best)
+    }
+
+    /// Returns whether any rule set has an adversary.
+    pub fn has_attack(&self) -> bool {
+        self.scenarios.iter().any(|scenario| scenario.organisation.adversary.is_some())
     }
 
     /// Returns the word for the money of [`Row::Taken`]. With controls it is net of recovery and includes the cost of audits.
@@ -47,18 +64,13 @@ impl<'a> Context<'a> {
         money(&self.scenarios[0].currency, amount, half_width)
     }
 
-    /// Returns by how much the first rule set exceeds the second, if that is significant and above the tie threshold.
-    pub fn material_excess(&self, row: Row, pair: [usize; 2]) -> Option<f64> {
-        self.trials.surely_more(row, pair).filter(|more| *more > self.trials.matters(row))
-    }
-
     /// Returns the half-width of the interval of the mean amount stolen.
     pub fn stolen_half_width(&self, set: usize) -> f64 {
         t_interval(&self.trials.values(set, Row::Taken), LEVEL).map_or(0.0, |interval| interval.half_width())
     }
 
     /// Returns the mean amount stolen, rounded as in the comparison table.
-    pub fn rounded_stolen(&self, set: usize) -> f64 {
+    fn rounded_stolen(&self, set: usize) -> f64 {
         round_to_interval(self.trials.typical(set, Row::Taken).unwrap_or(0.0), self.stolen_half_width(set))
     }
 
@@ -73,11 +85,5 @@ impl<'a> Context<'a> {
             return self.money(shown, 0.0);
         }
         paired.map_or_else(String::new, |paired| self.money(paired.difference, paired.interval.map_or(0.0, |it| it.half_width())))
-    }
-
-    /// Formats the first rule set's `excess` in percentage points: the difference of the rounded shares in the table, if positive.
-    pub fn percent_difference(&self, row: Row, pair: [usize; 2], excess: f64) -> String {
-        let [first, second] = pair.map(|set| (100.0 * self.trials.typical(set, row).unwrap_or(0.0)).round());
-        if first > second { format!("{:.0}", first - second) } else { of_hundred(excess) }
     }
 }

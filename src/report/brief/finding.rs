@@ -1,109 +1,131 @@
-//! The brief's headline: which rule set to choose, on what criterion and at what cost.
+//! The brief's headline: which rule set to choose, what it gains and where it loses, and what other priorities would choose.
 
-use super::context::{Context, HALF_A_DAY};
-use super::numbers::{duration_words, format_wait, of_hundred};
-use super::rule_sets::describe_theft;
+use super::context::Context;
+use super::criteria::{describe_difference, is_shown};
 use super::verdict::Verdict;
-use crate::experiment::brief::{Row, Trials};
+use super::{control_costs, power};
+use crate::experiment::brief::{Priorities, Priority, Row, Trials};
+use crate::report::number_format::distinct;
+use crate::story::words::{joined, list};
 use folkmoot_base::format;
 
-/// Returns the page's title, and the sentences on the recommendation's drawbacks that follow it.
+/// The most gains that the title names.
+const MAX_TITLE_GAINS: usize = 2;
+
+/// The most drawbacks that are named; the table shows all.
+const MAX_DRAWBACKS: usize = 3;
+
+/// Returns the criteria that the title names: the one that decides, and the next gain.
+pub fn title_rows(context: &Context) -> Vec<Row> {
+    gains(context).into_iter().take(MAX_TITLE_GAINS).collect()
+}
+
+/// Returns the criterion that decides, then of each other priority the first on which the recommendation beats the runner-up.
+fn gains(context: &Context) -> Vec<Row> {
+    let Context { trials, best, next, verdict, .. } = *context;
+    let Verdict::Better(deciding) = verdict else { return Vec::new() };
+    let gain =
+        |priority: Priority| priority.rows().iter().copied().find(|row| trials.clearly_worse(*row, [next, best]).is_some());
+    let others = trials.priorities().iter().filter(|priority| *priority != Priority::of(deciding));
+    [deciding].into_iter().chain(others.filter_map(gain)).collect()
+}
+
+/// Returns the criteria on which the recommendation clearly loses, each with a rule set that beats it, the runner-up first.
+pub fn drawbacks(context: &Context) -> Vec<(Row, usize)> {
+    let Context { trials, best, next, verdict, .. } = *context;
+    let rival = |row: Row| [next].into_iter().chain(context.sets()).find(|set| trials.clearly_worse(row, [best, *set]).is_some());
+    let rows = trials.priorities().rows().filter(|_| verdict.is_clear());
+    let mut found: Vec<(Row, usize)> = rows.filter_map(|row| Some((row, rival(row)?))).collect();
+    // A standstill is never among those left out for lack of space.
+    found.sort_by_key(|(row, _)| *row != Row::Failed);
+    found
+}
+
+/// Returns the page's title, and the sentences that follow it.
 pub fn headline(context: &Context) -> (String, String) {
-    let Context { trials, best, next, .. } = *context;
-    let pair = [best, next];
-    let [a, b] = pair.map(|set| context.name(set));
+    let Context { trials, best, next, verdict, .. } = *context;
+    let [a, b] = [best, next].map(|set| context.name(set));
     let n = format::count(trials.n());
-    let (row, more) = match context.verdict {
-        Verdict::Better(row, more) => (row, more),
+    let (title, mut sentences) = match verdict {
         Verdict::Equivalent => {
-            let drawbacks = format!("In {n} trials of each they cost the same money and the same time, as far as it matters.");
-            return ("These rules make no difference here".to_owned(), drawbacks);
-        }
-        Verdict::SlightlyBetter => {
-            let drawbacks = format!("In {n} trials of each they differ by less than matters.");
-            return (format!("{a} is hardly better than {b}"), drawbacks);
+            ("These rules make no difference here".to_owned(), vec!["No difference is large enough to count.".to_owned()])
         }
         Verdict::Inconclusive => {
-            let drawbacks = format!("{n} trials of each do not tell which is the better choice: take the one that you prefer.");
-            return (format!("{a} and {b} are too close to call"), drawbacks);
+            let why = match trials.n() < Trials::FEWEST {
+                true => format!("{n} runs of each are too few to tell; it takes at least {}.", Trials::FEWEST),
+                false => format!("In {n} runs of each, neither is clearly better."),
+            };
+            (format!("{a} and {b} are too close to call"), [why].into_iter().chain(describe_eliminated(context)).collect())
+        }
+        Verdict::Better(row) => {
+            let mut gains: Vec<String> =
+                gains(context).iter().map(|row| describe_difference(context, *row, [best, next])).collect();
+            let more = gains.split_off(gains.len().min(MAX_TITLE_GAINS));
+            let also = match (trials.sets(), more.is_empty()) {
+                (2, true) => None,
+                (2, false) => Some(format!("It also {}.", list(&more))),
+                (_, true) => Some(format!("That is compared with the runner-up, {b}.")),
+                (_, false) => Some(format!("Compared with the runner-up, {b}, it also {}.", list(&more))),
+            };
+            let vacancies = control_costs::describe_vacancies(context).filter(|_| row == Row::Failed);
+            let sentences = [also, vacancies, describe_drawbacks(context), control_costs::describe_drawbacks(context)];
+            (format!("Choose {a}: it {}", gains.join(" and ")), sentences.into_iter().flatten().collect())
         }
     };
-    let percent = |row: Row| pair.map(|set| of_hundred(trials.typical(set, row).unwrap_or(0.0)));
-    let [own, other] = percent(row);
-    let title = match row {
-        Row::Taken => {
-            let thefts = context.scenarios.iter().map(describe_theft);
-            let when = thefts.reduce(|one, other| one.filter(|one| other.as_ref() == Some(one))).flatten();
-            let when = when.map_or_else(String::new, |when| format!(" if {when}"));
-            format!("{a} saves {}{when}", context.stolen_difference(pair))
-        }
-        Row::Failed | Row::Paid => format!("{a} is safer: {own} of 100 organisations stand still in the end, not {other}"),
-        Row::Harmful => format!("{a} is better: it pays {own} of 100 bad ideas, not {other}"),
-        Row::Stopped => format!("{a} is better: it stops {own} of 100 good requests, not {other}"),
-        Row::Open => format!("{a} is better: it leaves {own} of 100 requests undecided, not {other}"),
-        Row::Unpaid => format!("{a} is better: it has no money for {own} of 100 that it accepts, not {other}"),
-        Row::Wait if trials.typical(next, Row::Taken) > Some(0.0) && trials.surely_more(Row::Taken, pair).is_none() => {
-            format!("{a} protects the money as well as {b}, {} faster", duration_words(more))
-        }
-        Row::Wait => format!("{a} decides {} faster than {b}", duration_words(more)),
-        Row::Long => {
-            let [own, other] = pair.map(|set| format_wait(trials.typical(set, row).unwrap_or(0.0)));
-            format!("With {a} one in ten waits {own}, with {b} {other}")
-        }
-    };
-    let faster = context.material_excess(Row::Wait, [next, best]).filter(|_| row != Row::Wait);
-    let also = faster.map(|days| format!("It also decides {} faster than {b}.", duration_words(days)));
-    let also = also.or_else(|| (row == Row::Taken).then(|| format!("{b} loses that much more.")));
-    // Amounts that the table rounds to the same number are not a drawback.
-    let shown = pair.map(|set| context.rounded_stolen(set));
-    let more_stolen = trials.surely_more(Row::Taken, pair).filter(|_| shown[0] > shown[1]).map(|more| {
-        let little = if more < trials.matters(Row::Taken) { ", less than 1 % of the money" } else { "" };
-        format!("But {} more is {}{little}.", context.stolen_difference([next, best]), context.lost())
-    });
-    let more_harmful = context.material_excess(Row::Harmful, pair).map(|_| {
-        let [own, other] = percent(Row::Harmful);
-        let (but, also) = if more_stolen.is_some() { ("", " also") } else { ("But ", "") };
-        format!("{but}{a}{also} pays {own} of 100 bad ideas, not {other}.")
-    });
-    let slower = describe_delay(trials, pair, if more_stolen.is_some() || more_harmful.is_some() { "A" } else { "But a" });
-    let drawbacks: Vec<String> = [
-        also,
-        super::control_costs::describe_vacancies(context).filter(|_| row == Row::Failed),
-        more_stolen,
-        more_harmful,
-        slower,
-        super::control_costs::describe_drawbacks(context),
-        describe_third_rule_set(context),
-    ]
-    .into_iter()
-    .flatten()
-    .collect();
-    (title, drawbacks.join(" "))
+    sentences.extend(power::describe_majority_group(context).into_iter().chain(power::describe_blockers(context)));
+    (title, sentences.join(" "))
 }
 
-/// Returns the sentence on how much longer a decision takes under the first of two rule sets, if it does.
-fn describe_delay(trials: &Trials, pair: [usize; 2], opening: &str) -> Option<String> {
-    let days = trials.surely_more(Row::Wait, pair).filter(|days| *days >= HALF_A_DAY)?;
-    let kind = trials.kind_of_wait().map_or_else(String::new, |kind| format!(" on \u{2018}{kind}\u{2019}"));
-    Some(format!("{opening} decision{kind} takes {} longer.", duration_words(days)))
-}
-
-/// Compares the last of three rule sets with the recommendation, because it may be the one in force today.
-fn describe_third_rule_set(context: &Context) -> Option<String> {
+/// Says where the recommendation loses. If it loses nowhere by enough to count, a smaller significant lag is named as such.
+fn describe_drawbacks(context: &Context) -> Option<String> {
     let Context { trials, best, next, .. } = *context;
-    let third = (0..trials.sets()).find(|set| ![best, next].contains(set)).filter(|_| trials.sets() == 3)?;
-    let means = trials.means(0..trials.n());
-    let row = trials.better_in([&means[best], &means[third]])?;
-    let more = trials.surely_more(row, [third, best])?;
-    let (name, percent) = (context.name(third), || context.percent_difference(row, [third, best], more));
-    Some(match row {
-        Row::Taken | Row::Paid => format!("{name} loses {} more.", context.stolen_difference([best, third])),
-        Row::Failed => format!("With {name} {} more of 100 organisations stand still in the end.", percent()),
-        Row::Open => format!("{name} leaves {} more of 100 requests undecided.", percent()),
-        Row::Unpaid => format!("{name} has no money for {} more of 100 that it accepts.", percent()),
-        Row::Stopped => format!("{name} stops {} more of 100 good requests.", percent()),
-        Row::Harmful => format!("{name} pays {} more of 100 bad ideas.", percent()),
-        Row::Wait => format!("{name} takes {} longer.", duration_words(more)),
-        Row::Long => format!("With {name} one in ten waits {} longer.", duration_words(more)),
-    })
+    let mut found = drawbacks(context);
+    if found.is_empty() {
+        let lags = |row: &Row| trials.surely_worse(*row, [best, next]).is_some_and(|gap| gap > trials.matters(*row) / 2.0);
+        let row = trials.priorities().rows().filter(|row| *row != Row::Blockers && is_shown(context, *row)).find(lags)?;
+        return Some(format!("It {}, but by too little to count.", describe_difference(context, row, [best, next])));
+    }
+    found.truncate(MAX_DRAWBACKS);
+    let drawback = |(row, rival): (Row, usize)| {
+        let than = if rival == next { String::new() } else { format!(" than {}", context.name(rival)) };
+        describe_difference(context, row, [best, rival]) + &than
+    };
+    Some(format!("But it {}.", list(&Vec::from_iter(found.into_iter().map(drawback)))))
+}
+
+/// Names the rule sets that are out although the best ones tie.
+fn describe_eliminated(context: &Context) -> Option<String> {
+    let left = context.trials.shortlist(context.trials.priorities()).sets;
+    let out: Vec<String> = context.sets().filter(|set| !left.contains(set)).map(|set| context.name(set)).collect();
+    (!out.is_empty()).then(|| format!("{} {} behind.", list(&out), if out.len() == 1 { "falls" } else { "fall" }))
+}
+
+/// Returns each other order of the priorities, and the rule set that wins under it; `None` for a tie.
+pub fn other_orders(context: &Context) -> Vec<(Priorities, Option<usize>)> {
+    let winner = |order: Priorities| context.trials.shortlist(order).winner().map(|(set, _)| set);
+    context.trials.priorities().others().map(|order| (order, winner(order))).collect()
+}
+
+/// States the order of priorities, and the orders under which another rule set wins.
+pub fn describe_priorities(context: &Context) -> String {
+    let own = context.trials.priorities();
+    let mut others = other_orders(context);
+    others.retain(|(_, winner)| *winner != context.recommended());
+    let advice = |set: usize| {
+        let orders = || others.iter().filter(move |(_, winner)| *winner == Some(set)).map(|(order, _)| *order);
+        let firsts = own.iter().filter(|first| orders().any(|order| order == own.with_first(*first)));
+        let firsts: Vec<String> = firsts.map(|first| first.name().to_owned()).collect();
+        let case = match orders().next().filter(|_| firsts.is_empty()) {
+            Some(order) => format!("With the order {}", order.join(", ")),
+            None => format!("If {} comes first", joined(&firsts, "or")),
+        };
+        format!("{case}, choose {}.", context.name(set))
+    };
+    let advice: Vec<String> = distinct(others.iter().filter_map(|(_, winner)| *winner)).into_iter().map(advice).collect();
+    let outcome = match (advice.is_empty(), others.is_empty()) {
+        (false, _) => advice.join(" "),
+        (true, true) => "No other order changes the answer.".to_owned(),
+        (true, false) => "Some other orders give a tie.".to_owned(),
+    };
+    format!("Our priorities, in order: {}. {outcome}", own.join(", "))
 }

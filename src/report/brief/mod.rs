@@ -6,6 +6,8 @@ mod appendix;
 mod comparison_table;
 mod context;
 mod control_costs;
+mod criteria;
+mod figures;
 mod finding;
 mod numbers;
 mod page;
@@ -15,12 +17,14 @@ mod sensitivity;
 mod timeline;
 mod verdict;
 
+pub use figures::{Advice, CriterionReport, CriterionValue, OtherOrder, Reversal, SensitivityFindings};
 pub use page::PageOptions;
 
 use super::invalid;
 use crate::error::Error;
-use crate::experiment::brief::{self as experiment, Brief, BriefRequest};
+use crate::experiment::brief::{self as experiment, Brief, BriefRequest, Priorities};
 use crate::export::brief::{Handout, MOST_SETS};
+use crate::metrics::PowerBalance;
 use context::Context;
 use serde::Serialize;
 use std::sync::atomic::AtomicBool;
@@ -31,6 +35,20 @@ const MAX_NAME_LENGTH: usize = 36;
 /// A one-page comparison of rule sets, and the results behind it.
 #[derive(Serialize)]
 pub struct BriefReport {
+    /// The names of the rule sets. Every list by rule set has this order.
+    pub rule_sets: Vec<String>,
+    /// Which rule set to choose.
+    pub recommendation: Advice,
+    /// The order of priorities that decided.
+    pub priority: Priorities,
+    /// What each of the 23 other orders recommends.
+    pub other_orders: Vec<OtherOrder>,
+    /// Every criterion, in the order in which they decide.
+    pub rows: Vec<CriterionReport>,
+    /// By rule set, who gives the money and who holds power, as means over the runs.
+    pub power_balance: Vec<PowerBalance>,
+    /// The assumptions that change the recommendation.
+    pub sensitivity: SensitivityFindings,
     /// The content of the page.
     pub page: Handout,
     /// The simulation results. Rule sets are in the order of `page.sets`.
@@ -38,7 +56,8 @@ pub struct BriefReport {
 }
 
 impl BriefReport {
-    /// Simulates two to five rule sets and builds the page. Returns `None` if `stop` is set before the runs end.
+    /// Simulates two to five rule sets and builds the page with the default priorities. Returns `None` if `stop` is set
+    /// before the runs end.
     ///
     /// `progress` is called at the start of each step, with the total number of steps.
     ///
@@ -53,10 +72,37 @@ impl BriefReport {
         stop: &AtomicBool,
         progress: &mut dyn FnMut(usize),
     ) -> Result<Option<BriefReport>, Error> {
+        BriefReport::compute_by_priority(request, Priorities::default(), options, stop, progress)
+    }
+
+    /// As [`BriefReport::compute`], but `priority` decides the recommendation.
+    ///
+    /// # Errors
+    /// As [`BriefReport::compute`].
+    ///
+    /// # Panics
+    /// As [`BriefReport::compute`].
+    pub fn compute_by_priority(
+        request: &BriefRequest,
+        priority: Priorities,
+        options: &PageOptions,
+        stop: &AtomicBool,
+        progress: &mut dyn FnMut(usize),
+    ) -> Result<Option<BriefReport>, Error> {
         check_names(&options.names)?;
-        let Some(results) = experiment::brief(request, stop, progress)? else { return Ok(None) };
-        let page = page::build_page(&Context::new(request.scenarios, &options.names, &results), options, request.screened == 0);
-        Ok(Some(BriefReport { page, results }))
+        let Some(results) = experiment::brief_by_priority(request, priority, stop, progress)? else { return Ok(None) };
+        let context = Context::new(request.scenarios, &options.names, &results);
+        Ok(Some(BriefReport {
+            rule_sets: options.names.clone(),
+            recommendation: figures::advice(&context),
+            priority,
+            other_orders: figures::other_orders(&context),
+            rows: figures::criterion_reports(&context),
+            sensitivity: figures::sensitivity_findings(&context),
+            page: page::build_page(&context, options, request.screened == 0),
+            power_balance: context.balances,
+            results,
+        }))
     }
 
     /// Returns the content of `trials.csv`: one row per run and rule set.

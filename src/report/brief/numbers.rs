@@ -22,11 +22,6 @@ pub fn money(sign: &str, value: f64, half: f64) -> String {
     if is_less { format!("under {amount}") } else { amount }
 }
 
-/// So many of a hundred: `20`, `under 1`, and 0 only if it never happened.
-pub fn of_hundred(share: f64) -> String {
-    format_whole_number(100.0 * share)
-}
-
 fn format_whole_number(number: f64) -> String {
     if number > 0.0 && number < 0.95 { "under 1".to_owned() } else { format::fixed(number, 0) }
 }
@@ -73,7 +68,6 @@ mod tests {
         let shown = [(70_479.0, 2_450.0), (3_612.0, 420.0), (12.0, 300.0), (0.0, 0.0), (1_234_567.0, 10.0)];
         let shown = shown.map(|(value, half)| money("€", value, half));
         assert_eq!(shown, ["€70 000", "€3 600", "under €100", "€0", "€1 234 570"]);
-        assert_eq!([0.0, 0.004, 0.0096, 0.2].map(of_hundred), ["0", "under 1", "1", "20"]);
         assert_eq!([0.4, 1.2, 11.0, 95.0, 125.0].map(format_wait), ["under 1 day", "1 day", "11 days", "95 days", "4 months"]);
         assert_eq!(
             [0.7, -1.2, 32.0, 36.0, 80.0, 730.0].map(duration_words),

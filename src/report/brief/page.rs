@@ -2,10 +2,11 @@
 
 use super::comparison_table::comparison_rows;
 use super::context::Context;
-use super::numbers::{duration_words, format_wait, of_hundred};
+use super::numbers::{duration_words, format_wait};
 use super::sensitivity::{self, nearest_reversing_condition};
+use super::verdict::Verdict;
 use super::{appendix, finding, power, rule_sets, timeline};
-use crate::experiment::brief::{Attempt, End, Remedy};
+use crate::experiment::brief::{Attempt, End, Remedy, Row};
 use crate::export::brief::{Episode, Handout};
 use crate::text::capital;
 use folkmoot_base::format;
@@ -39,6 +40,9 @@ pub fn build_page(context: &Context, options: &PageOptions, quick: bool) -> Hand
     let Context { brief, scenarios, .. } = *context;
     let days = scenarios[0].clock.days(scenarios[0].horizon);
     let example = brief.attempt.as_ref().filter(|it| it.often >= MIN_EXAMPLE_SHARE.max(MIN_EXAMPLE_RATIO * it.other_way));
+    // The example explains a difference in the money lost, so it is left out where something else decides.
+    let example =
+        example.filter(|_| is_same_attack && (options.for_researchers || context.verdict == Verdict::Better(Row::Taken)));
     Handout {
         finding,
         price: if is_same_attack { drawbacks } else { format!("{drawbacks} {DIFFERENT_ATTACKS_NOTE}").trim_start().to_owned() },
@@ -47,21 +51,21 @@ pub fn build_page(context: &Context, options: &PageOptions, quick: bool) -> Hand
         sets,
         lines: comparison_rows(context),
         legend: format!(
-            "Shorter is better. Bars: average of {} trials of {}, for waits the median; lines: nine in ten trials. Tick: the shortest; thin tick: may be as short.",
+            "A tick marks a lead large enough to count. Averages of {} runs of {}; thin lines cover nine in ten.",
             format::count(brief.trials.n()),
             duration_words(days)
         ),
-        attempt: example.filter(|_| is_same_attack).map(|attempt| describe_theft_attempt(attempt, context)),
+        attempt: example.map(|attempt| describe_theft_attempt(attempt, context)),
         sure: sensitivity::describe_certainty(context, quick),
-        questions: sensitivity::charted_switches(brief).map(|switch| sensitivity::assumption_chart(switch, context)).collect(),
-        decide: sensitivity::describe_decision(context),
-        change: brief.change.as_ref().map_or_else(|| describe_no_remedy(context), |change| describe_remedy(change, context)),
-        power: power::power_page(context),
+        questions: Vec::from_iter(
+            sensitivity::charted_switch(brief).map(|switch| sensitivity::assumption_chart(switch, context)),
+        ),
+        decide: finding::describe_priorities(context),
+        change: brief.change.as_ref().map_or_else(String::new, |change| describe_remedy(change, context)),
+        power: Some(power::power_chart(context)).filter(|chart| !chart.sets[0].is_empty()),
         timeline: timeline::timeline_rows(context),
         tables: if options.for_researchers { appendix::tables(context) } else { Vec::new() },
-        note: "A simulation: it compares rules and does not forecast. The best choice is what lasts, then what keeps the money, leaves nothing undecided or unpaid, pays \
-               good requests, stops bad ideas, is fast. Too little to count: 10 of 100 organisations, 1 % of the money, 5 of 100 requests (15 undecided or unpaid), a day."
-            .to_owned(),
+        note: "A simulation, not a forecast.".to_owned(),
         again: format!("Folkmoot {}: {}", env!("CARGO_PKG_VERSION"), options.command),
     }
 }
@@ -80,38 +84,27 @@ fn describe_theft_attempt(attempt: &Attempt, context: &Context) -> Episode {
         };
         (0.96 * end.days.max(0.3) / longest, remark, format!("{} on day {day}", if end.paid { "Paid" } else { "Stopped" }))
     };
-    let other_way =
-        if attempt.other_way > 0.0 { format!(", {} the other way round", of_hundred(attempt.other_way)) } else { String::new() };
     Episode {
         told: format!(
-            "One of the {} asks for {}. Of this, {} would go into private pockets. Of 100 dishonest requests made under {}, {} end like this{other_way}.",
-            attempt.by,
+            "A dishonest request asks for {}, of which {} would be stolen. {} of such requests end this way.",
             amount(attempt.cost),
             amount(attempt.diverted),
-            if attempt.ends.len() == 2 { "both" } else { "all" },
-            of_hundred(attempt.often)
+            format::whole_percent(attempt.often)
         ),
         ways: attempt.ends.iter().map(timeline).collect(),
     }
 }
 
-/// Reports that the search for a helpful rule change found none; empty if there was no search.
-fn describe_no_remedy(context: &Context) -> String {
-    let Some(switch) = context.brief.sought().next() else { return String::new() };
-    let (name, case) = (context.name(context.best), nearest_reversing_condition(switch));
-    format!("We found none: no number in the rules of {name}, halved or doubled, makes them as safe if {case}.")
-}
-
 /// Describes a helpful rule change, with its savings and its effect on waiting time.
 fn describe_remedy(change: &Remedy, context: &Context) -> String {
     let taken = |[before, after]: [f64; 2]| [after, before].map(|taken| context.money(taken, 0.05 * taken));
-    let ([now, before], [then, otherwise]) = (taken(change.taken), taken(change.supposed));
-    let lost = context.lost();
+    let [then, otherwise] = taken(change.supposed);
     let [wait, longer] = change.wait.map(format_wait);
-    let delay = if wait == longer { "Half still wait no longer than".to_owned() } else { format!("Half wait {longer}, not") };
+    let delay = if wait == longer { String::new() } else { format!(" The typical wait becomes {longer}.") };
     format!(
-        "\u{201c}{}\u{201d} Then {now} is {lost}, not {before}; if {}, {then}, not {otherwise}. {delay} {wait}.",
+        "\u{201c}{}\u{201d} Then, if {}, {then} is {}, not {otherwise}.{delay}",
         capital(change.rule[1].trim_start_matches("Then, ")),
-        nearest_reversing_condition(&context.brief.switches[change.switch])
+        nearest_reversing_condition(&context.brief.switches[change.switch]),
+        context.lost()
     )
 }

@@ -4,7 +4,7 @@ use super::context::Context;
 use super::numbers::money;
 use crate::export::brief::Set;
 use crate::report::number_format::distinct;
-use crate::scenario::{Body, Scenario, Source};
+use crate::scenario::{Body, Scenario};
 use crate::story::{admission, members, rules, words};
 use crate::text::capital;
 use crate::units::BodyId;
@@ -13,8 +13,7 @@ use folkmoot_base::format;
 /// Returns the facts common to all rule sets, whether all face the same attack, and a description of each rule set.
 pub fn describe_rule_sets(context: &Context, changes: &[String]) -> (String, bool, Vec<Set>) {
     let Context { scenarios, names, .. } = *context;
-    let attack = |scenario: &Scenario| describe_theft(scenario).unwrap_or_else(|| "everybody is honest".to_owned());
-    let facts = |scenario: &Scenario| [describe_funders(scenario), format!("Assumed: {}.", attack(scenario))];
+    let facts = |scenario: &Scenario| [describe_funders(scenario), describe_attack(scenario)];
     let facts: Vec<[String; 2]> = scenarios.iter().map(facts).collect();
     let is_common = |fact: usize| facts.iter().all(|texts| texts[fact] == facts[0][fact]);
     let sentences = |set: usize, common: bool| {
@@ -30,24 +29,17 @@ pub fn describe_rule_sets(context: &Context, changes: &[String]) -> (String, boo
     let first = rules(&scenarios[0]);
     let set = |(at, scenario): (usize, &Scenario)| {
         let rules = if at == 0 { first.join(" ") } else { describe_changes(&first, &rules(scenario), &changes[at]) };
-        Set { name: names[at].clone(), rules, own: sentences(at, false) }
+        Set {
+            name: names[at].clone(),
+            rules,
+            own: format!("{} {}", describe_other_kinds(scenario), sentences(at, false)).trim().to_owned(),
+        }
     };
-    let mut common = format!("{} {}", sentences(0, true), describe_other_decisions(context)).trim().to_owned();
+    let mut common = sentences(0, true).trim().to_owned();
     if scenarios.iter().flat_map(|scenario| &scenario.changes).any(|change| !change.never && !change.edits.is_empty()) {
         common = format!("{common} The rules are those of the first day.").trim_start().to_owned();
     }
     (common, is_common(1), scenarios.iter().enumerate().map(set).collect())
-}
-
-/// Says who makes the decisions that the page does not cover: once if all rule sets agree, otherwise for each.
-fn describe_other_decisions(context: &Context) -> String {
-    let others: Vec<String> = context.scenarios.iter().map(list_other_deciders).collect();
-    let sentences = |with: &str, other: &str| format!("Decided separately{with}: {other}.");
-    if others.iter().all(|other| *other == others[0]) {
-        return if others[0].is_empty() { String::new() } else { sentences("", &others[0]) };
-    }
-    let each = others.iter().enumerate().filter(|(_, other)| !other.is_empty());
-    each.map(|(set, other)| sentences(&format!(" with {}", context.name(set)), other)).collect::<Vec<String>>().join(" ")
 }
 
 /// Describes a rule set by its differences from the first, or in full if they share too little. `change` is used if the sentences
@@ -78,7 +70,7 @@ fn are_similar(one: &str, other: &str) -> bool {
 }
 
 /// Returns a group's expected total pledge, in currency units.
-pub fn mean_pledge(scenario: &Scenario, group: usize) -> f64 {
+fn mean_pledge(scenario: &Scenario, group: usize) -> f64 {
     f64::from(scenario.groups[group].count) * scenario.groups[group].pledge.moments().0
 }
 
@@ -104,42 +96,27 @@ fn describe_funders(scenario: &Scenario) -> String {
     format!("{} {} {}.", capital(&who), if n == 1 { "promises" } else { "promise" }, money(&scenario.currency, total, 0.0))
 }
 
-/// Says who steals, as in `three of the core team steal`; `None` if everybody is honest.
-pub fn describe_theft(scenario: &Scenario) -> Option<String> {
-    let (group, seats) = scenario.organisation.adversary.as_ref()?.insiders;
+/// States the attack as the assumption of a test, or that there is none.
+fn describe_attack(scenario: &Scenario) -> String {
+    let Some(adversary) = &scenario.organisation.adversary else { return "We assume that nobody is dishonest.".to_owned() };
+    let (group, seats) = adversary.insiders;
     let name = scenario.people(group.idx());
-    Some(match (seats, scenario.groups[group.idx()].count) {
-        (0, _) => "outsiders join in order to steal".to_owned(),
-        (1, 1) => format!("the {name} steals"),
-        (1, _) => format!("one of the {name} steals"),
-        (seats, all) => format!("{}{} of the {name} steal", if seats == all { "all " } else { "" }, words::count(seats)),
-    })
+    let who = match (seats, scenario.groups[group.idx()].count) {
+        (0, _) => "dishonest outsiders join".to_owned(),
+        (1, 1) => format!("the {name} is dishonest"),
+        (1, _) => format!("one of the {name} is dishonest"),
+        (seats, all) => format!("{}{} of the {name} are dishonest", if seats == all { "all " } else { "" }, words::count(seats)),
+    };
+    format!("All figures include an attack test, which accuses nobody: we suppose that {who}.")
 }
 
-/// The most other kinds of decision whose deciders are named.
-const MAX_OTHER_KINDS: usize = 2;
-
-/// Lists the kinds of decision whose route differs from that of the largest spending, with their deciders if there are few.
-fn list_other_deciders(scenario: &Scenario) -> String {
+/// Names the kinds of decision whose route differs from the one that the page describes; empty if there are none.
+fn describe_other_kinds(scenario: &Scenario) -> String {
     let Some(largest) = scenario.dearest_source() else { return String::new() };
-    let shown = scenario.sources[largest.idx()].kind;
-    let kinds = distinct(scenario.sources.iter().map(|source| source.kind));
-    let differing = kinds.into_iter().filter(|kind| scenario.kinds[kind.idx()].route != scenario.kinds[shown.idx()].route);
-    let others: Vec<&Source> = differing.filter_map(|kind| scenario.sources.iter().find(|source| source.kind == kind)).collect();
-    let name = |source: &&Source| scenario.called(&scenario.kinds[source.kind.idx()].name);
-    if others.len() > MAX_OTHER_KINDS {
-        let names: Vec<String> = others.iter().map(name).collect();
-        return format!("{} decisions, which are not told here", words::list(&names));
-    }
-    let sentences = |source: &&Source| {
-        let route = scenario.kinds[source.kind.idx()].route.iter().filter(|stage| !stage.guard.only_escalated);
-        let mut who: Vec<String> =
-            route.filter_map(|stage| stage.decider.body(source.own_body)).map(|body| members(scenario, body)).collect();
-        who.dedup();
-        (!who.is_empty()).then(|| format!("{} decisions by {}", name(source), who.join(", then ")))
-    };
-    let sentences: Vec<String> = others.iter().filter_map(sentences).collect();
-    if sentences.is_empty() { String::new() } else { words::list(&sentences) }
+    let shown = &scenario.kinds[scenario.sources[largest.idx()].kind.idx()];
+    let kinds = distinct(scenario.sources.iter().map(|source| source.kind)).into_iter().map(|kind| &scenario.kinds[kind.idx()]);
+    let names: Vec<String> = kinds.filter(|kind| kind.route != shown.route).map(|kind| scenario.called(&kind.name)).collect();
+    if names.is_empty() { String::new() } else { format!("{} decisions have other rules.", capital(&words::list(&names))) }
 }
 
 #[cfg(test)]

@@ -16,9 +16,9 @@ pub fn timeline_rows(context: &Context) -> Vec<TimelineRow> {
     let row = |name: &str| {
         let cell = |timeline: &Vec<Milestone>| match timeline.iter().find(|milestone| milestone.change == name) {
             Some(Milestone { median_day: Some(day), share_of_runs, .. }) => {
-                (format!("day {}", format::trimmed(*day, 0)), format!("in {} of trials", format::whole_percent(*share_of_runs)))
+                (format!("day {}", format::trimmed(*day, 0)), format!("in {} of runs", format::whole_percent(*share_of_runs)))
             }
-            Some(_) => (String::new(), "in no trial".to_owned()),
+            Some(_) => (String::new(), "in no run".to_owned()),
             None => (String::new(), "not in these rules".to_owned()),
         };
         TimelineRow { change: capital(&context.scenarios[0].called(name)), cells: timelines.iter().map(cell).collect() }

@@ -6,6 +6,7 @@
 use askama::Template;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use folkmoot_base::format::whole_percent;
 use folkmoot_base::text::{count, visible_lines};
 use serde::Serialize;
 
@@ -44,17 +45,17 @@ pub struct Handout {
     pub lines: Vec<Aspect>,
     /// How to read bars and ticks.
     pub legend: String,
-    /// One request under each rule set.
+    /// One dishonest request under each rule set, on the second page.
     pub attempt: Option<Episode>,
     /// How sure the finding is.
     pub sure: String,
     /// Questions on which the choice hangs.
     pub questions: Vec<Doubt>,
-    /// What is left for people to decide; empty for nothing.
+    /// The order of priorities, and what other orders recommend.
     pub decide: String,
     /// A change of a rule that helps; empty for none.
     pub change: String,
-    /// Who holds power, on a page of its own.
+    /// The chart of money and power by group.
     pub power: Option<Power>,
     /// What stands behind it, for researchers; empty for others.
     pub tables: Vec<Appendix>,
@@ -98,6 +99,10 @@ pub struct Aspect {
     pub leads: bool,
     /// By rule set.
     pub cells: Vec<Cell>,
+    /// The heading of its section of the table, such as `Power`. Rows of a section are adjacent.
+    pub heading: String,
+    /// Whether the recommended rule set loses in it.
+    pub is_drawback: bool,
 }
 
 /// One of them.
@@ -111,17 +116,19 @@ pub struct Cell {
     pub range: Option<(f64, f64)>,
     /// Whether it is the best.
     pub tick: Tick,
+    /// Small print below the number; may be empty.
+    pub note: String,
 }
 
 /// How a number stands beside the best of its row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Tick {
-    /// The best, or surely too close to it to matter.
+    /// Clearly better than another, and clearly worse than none.
     Best,
-    /// It may be as good.
+    /// It may be as good; drawn without a tick.
     MayBe,
-    /// Worse.
+    /// Worse, or too close to the others to count.
     No,
 }
 
@@ -163,17 +170,14 @@ pub struct Power {
     pub finding: String,
     /// What the shares are of.
     pub columns: Vec<String>,
-    /// By rule set, groups and their shares; `None` where there is none.
+    /// By rule set, the same groups in the same order, and their shares; `None` where there is none.
     pub sets: Vec<Vec<(String, Vec<Option<f64>>)>>,
     /// How to read it.
     pub note: String,
 }
 
-/// The most rule sets whose rules fit above their columns.
-const MAX_WIDE_COLUMNS: usize = 3;
-
 /// The most rows that fit on the slide.
-const MAX_SLIDE_ROWS: usize = 3;
+const MAX_SLIDE_ROWS: usize = 5;
 
 #[derive(Template)]
 #[template(path = "brief/page.html")]
@@ -181,9 +185,7 @@ struct PageTemplate<'a> {
     page: &'a Handout,
     /// The number of rule sets as a word.
     set_count: String,
-    /// Whether the rules are listed above the table instead of in its header.
-    has_narrow_columns: bool,
-    /// The row that the finding is about, then the rows in which the rule sets differ.
+    rows: Vec<&'a Aspect>,
     slide_rows: Vec<&'a Aspect>,
 }
 
@@ -198,14 +200,40 @@ fn group_by_choice(answers: &[Alternative]) -> impl Iterator<Item = &[Alternativ
     answers.chunk_by(|a, b| a.best == b.best)
 }
 
+/// Groups adjacent rows that have the same heading.
+fn group_by_heading<'r>(rows: &'r [&'r Aspect]) -> impl Iterator<Item = &'r [&'r Aspect]> {
+    rows.chunk_by(|a, b| a.heading == b.heading)
+}
+
+/// Returns each group of the chart with its shares under each rule set.
+fn chart_rows(power: &Power) -> Vec<(&str, Vec<&[Option<f64>]>)> {
+    let shares = |at: usize| power.sets.iter().map(|groups| groups.get(at).map_or(&[][..], |(_, shares)| shares)).collect();
+    power.sets.iter().take(1).flatten().enumerate().map(|(at, (group, _))| (group.as_str(), shares(at))).collect()
+}
+
+fn percent(share: &f64) -> String {
+    typeset(&whole_percent(*share))
+}
+
+/// Chooses the slide's rows: those that the title names, the drawbacks, then the first lead of each section before any other row.
+fn slide_rows<'a>(rows: &[&'a Aspect]) -> Vec<&'a Aspect> {
+    let has_lead = |row: &Aspect| row.cells.iter().any(|cell| cell.tick == Tick::Best);
+    let rank = |at: &usize| {
+        let row = rows[*at];
+        let repeats = rows[..*at].iter().any(|earlier| earlier.heading == row.heading && has_lead(earlier) == has_lead(row));
+        (!row.leads, !row.is_drawback, !has_lead(row), repeats)
+    };
+    let mut chosen: Vec<usize> = (0..rows.len()).collect();
+    chosen.sort_by_key(rank);
+    chosen.truncate(MAX_SLIDE_ROWS);
+    chosen.sort_unstable();
+    chosen.into_iter().map(|at| rows[at]).collect()
+}
+
 /// Renders the page as HTML. All text is escaped, and control characters are made visible.
 pub fn html(page: &Handout) -> String {
-    let differs = |row: &Aspect| row.cells.iter().any(|cell| cell.tick != Tick::Best);
-    let mut slide_rows: Vec<&Aspect> = page.lines.iter().filter(|row| row.leads || differs(row)).collect();
-    slide_rows.sort_by_key(|row| !row.leads);
-    slide_rows.truncate(MAX_SLIDE_ROWS);
-    let sets = page.sets.len();
-    PageTemplate { page, set_count: count(sets as u32), has_narrow_columns: sets > MAX_WIDE_COLUMNS, slide_rows }.to_string()
+    let rows: Vec<&Aspect> = page.lines.iter().collect();
+    PageTemplate { page, set_count: count(page.sets.len() as u32), slide_rows: slide_rows(&rows), rows }.to_string()
 }
 
 #[cfg(test)]
@@ -215,7 +243,7 @@ mod tests {
     #[test]
     fn nothing_that_somebody_wrote_becomes_markup() {
         let evil = || "</p><img src=x onerror='alert(1)'>\"&\u{1b}[2J".to_owned();
-        let cell = || Cell { text: evil(), bar: 0.5, range: Some((0.1, 0.9)), tick: Tick::MayBe };
+        let cell = || Cell { text: evil(), bar: 0.5, range: Some((0.1, 0.9)), tick: Tick::Best, note: evil() };
         let set = || Set { name: evil(), rules: evil(), own: evil() };
         let answer = || Alternative { words: evil(), is_assumed: true, best: Some(0), means: evil() };
         let question = || Doubt { ask: evil(), answers: vec![answer(), answer()] };
@@ -226,7 +254,14 @@ mod tests {
                 condition: evil(),
                 common: evil(),
                 sets: (0..n).map(|_| set()).collect(),
-                lines: vec![Aspect { label: evil(), unit: evil(), leads: true, cells: (0..n).map(|_| cell()).collect() }],
+                lines: vec![Aspect {
+                    label: evil(),
+                    unit: evil(),
+                    leads: true,
+                    cells: (0..n).map(|_| cell()).collect(),
+                    heading: evil(),
+                    is_drawback: true,
+                }],
                 legend: evil(),
                 attempt: Some(Episode { told: evil(), ways: vec![(0.2, evil(), evil()), (0.9, evil(), evil())] }),
                 sure: evil(),
@@ -237,7 +272,7 @@ mod tests {
                 power: Some(Power {
                     finding: evil(),
                     columns: vec![evil()],
-                    sets: vec![vec![(evil(), vec![Some(0.5), None])]],
+                    sets: vec![vec![(evil(), vec![Some(0.5), None])]; n],
                     note: evil(),
                 }),
                 tables: vec![Appendix { title: evil(), head: vec![evil(); 2], rows: vec![vec![evil(); 2]] }],

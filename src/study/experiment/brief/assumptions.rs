@@ -255,7 +255,7 @@ fn insider_count_question(scenarios: &[Scenario]) -> Option<Assumption> {
         steps.into_iter().filter_map(step).collect()
     };
     Some(Assumption {
-        ask: format!("How many{of} steal?"),
+        ask: format!("How many{of} steal in the test?"),
         when: format!("{{}}{of} steal"),
         asker: Asker::Board,
         assumed: if is_one_number { format!("{} (assumed)", words(seats)) } else { "as assumed".to_owned() },
@@ -300,10 +300,10 @@ mod tests {
         };
         let many = ("people.core.count", "12");
         expect_test::expect![[r#"
-            How many of the core team steal? none, one, two, all four; three (assumed)
-            How many of the core team steal? none, one, six; three (assumed)
-            How many steal? none, one, two, four; three (assumed)
-            How many steal? none, half as many, twice as many; as assumed"#]]
+            How many of the core team steal in the test? none, one, two, all four; three (assumed)
+            How many of the core team steal in the test? none, one, six; three (assumed)
+            How many steal in the test? none, one, two, four; three (assumed)
+            How many steal in the test? none, half as many, twice as many; as assumed"#]]
         .assert_eq(
             &[
                 asked(&[of("partnership", &[]), of("board_approval", &[])]),

@@ -13,16 +13,20 @@
 mod assumptions;
 mod example_proposal;
 mod final_say;
+mod priority;
 mod questions;
 mod recommendation;
+mod row;
 mod rule_change;
 mod trials;
 
 pub use example_proposal::{Attempt, End};
+pub use priority::{Priorities, Priority};
 pub use questions::Asker;
-pub use recommendation::Recommendation;
+pub use recommendation::{Recommendation, Shortlist};
+pub use row::{Means, Row, Values};
 pub use rule_change::Remedy;
-pub use trials::{Means, Row, Trials};
+pub use trials::Trials;
 
 use crate::error::Error;
 use crate::runs::variants::{Halt, unless_interrupted};
@@ -30,7 +34,7 @@ use assumptions::{Assumption, questions};
 use folkmoot_base::stats::Paired;
 use folkmoot_model::scenario::{Parameter, Scenario};
 use std::sync::atomic::AtomicBool;
-use trials::TrialRunner;
+use trials::{PowerDetail, TrialRunner};
 
 /// Level of every interval.
 pub const LEVEL: f64 = 0.95;
@@ -115,6 +119,11 @@ pub struct Reply {
     pub n: usize,
     /// Whether the choice of the page surely loses more money than the next best, by what matters.
     pub loses: bool,
+    /// The criterion on which `best` wins; `None` if it ties with another rule set.
+    pub decided_by: Option<Row>,
+    /// Every row under each rule set. Formal power may be a mean over fewer trials than `n`.
+    #[serde(skip)]
+    pub values: Vec<Values>,
 }
 
 impl Reply {
@@ -129,31 +138,49 @@ pub fn bounds(found: &Paired) -> (f64, f64) {
     found.interval.map_or((found.difference, found.difference), |interval| (interval.low, interval.high))
 }
 
-/// Runs the analysis; `None` if `stop` was set. Calls `seen` as each step begins, with the number of steps.
+/// Runs the analysis with the default priorities; `None` if `stop` was set. Calls `seen` as each step begins, with the number of steps.
 ///
 /// # Errors
 /// When the machine has no room for the runs.
 pub fn brief(request: &BriefRequest, stop: &AtomicBool, seen: &mut dyn FnMut(usize)) -> Result<Option<Brief>, Error> {
-    unless_interrupted(analyse_rule_sets(request, stop, seen))
+    brief_by_priority(request, Priorities::default(), stop, seen)
 }
 
-fn analyse_rule_sets(request: &BriefRequest, stop: &AtomicBool, seen: &mut dyn FnMut(usize)) -> Result<Brief, Halt> {
-    let runner = TrialRunner::new(request.scenarios, request.threads, stop);
+/// As [`brief`], but `priorities` decide the choice, both as assumed and under every other assumption.
+///
+/// # Errors
+/// When the machine has no room for the runs.
+pub fn brief_by_priority(
+    request: &BriefRequest,
+    priorities: Priorities,
+    stop: &AtomicBool,
+    seen: &mut dyn FnMut(usize),
+) -> Result<Option<Brief>, Error> {
+    unless_interrupted(analyse_rule_sets(request, priorities, stop, seen))
+}
+
+fn analyse_rule_sets(
+    request: &BriefRequest,
+    priorities: Priorities,
+    stop: &AtomicBool,
+    seen: &mut dyn FnMut(usize),
+) -> Result<Brief, Halt> {
+    let runner = TrialRunner::new(request.scenarios, priorities, request.threads, stop);
     let first_day: Vec<Vec<[Option<f64>; 2]>> = request.scenarios.iter().map(final_say::first_day).collect();
     let deciding: Vec<Option<usize>> = first_day.iter().map(|groups| final_say::group_with_most_votes(groups)).collect();
     let questions = if request.screened > 0 { questions(request.scenarios, request.numbers, &deciding) } else { Vec::new() };
     let all = questions.len() + 1;
     seen(all);
-    let trials = runner.run(request.scenarios, 0..request.trials)?;
+    let trials = runner.run(request.scenarios, 0..request.trials, PowerDetail::ByGroup)?;
     let choice = trials.choice();
     let pair @ [best, _] = [choice.best, choice.next];
     let (mut asked, mut reversals) = (Vec::new(), Vec::new());
     for question in questions {
         seen(all);
-        let (found, matters) = simulate_answers(&question, pair, request, &runner)?;
+        let found = simulate_answers(&question, (&trials, pair), request, &runner)?;
         let steps = answer_results(&question, &found, (&trials, pair));
         let inquiry = Inquiry { ask: question.ask.clone(), when: question.when.clone(), asker: question.asker, steps };
-        reversals.extend(matters.then(|| find_reversal(question, inquiry.steps.clone(), best)).flatten());
+        reversals.extend(find_reversal(question, inquiry.steps.clone(), best));
         asked.push(inquiry);
     }
     reversals.sort_by(|(a, _), (b, _)| a.asker.cmp(&b.asker).then(b.at_stake.total_cmp(&a.at_stake)));
@@ -169,9 +196,13 @@ fn analyse_rule_sets(request: &BriefRequest, stop: &AtomicBool, seen: &mut dyn F
 /// Switches for which a change of a rule is looked for.
 const MAX_REVERSALS_TO_FIX: usize = 2;
 
-/// Whether a change is looked for that removes this switch: readers can judge it, and money hangs on it.
+/// Whether a change is looked for that removes this switch: readers can judge it, and the money lost decides it.
 fn needs_rule_change(number: usize, switch: &Switch, trials: &Trials) -> bool {
-    number < MAX_REVERSALS_TO_FIX && switch.asker.is_no_modeller() && switch.at_stake > trials.matters(Row::Taken)
+    let is_about_money = switch.steps[switch.nearest].decided_by == Some(Row::Taken);
+    number < MAX_REVERSALS_TO_FIX
+        && switch.asker.is_no_modeller()
+        && is_about_money
+        && switch.at_stake > trials.matters(Row::Taken)
 }
 
 impl Brief {
@@ -188,35 +219,51 @@ const MAX_ANSWER_REPLICATES: u64 = 400;
 /// Trials after which most of those that seemed to turn it by luck no longer do.
 const RECHECK_REPLICATES: u64 = 150;
 
-/// Runs each answer to a question, and adds replicates while any of them seems to reverse the recommendation or its saving.
-/// Returns the runs, and whether that is still so at the end.
+/// Trials of an answer that always measure formal power. It varies so little that these usually settle the comparison.
+const POWER_REPLICATES: u64 = 10;
+
+/// Runs each answer to a question, and adds replicates to those that seem to reverse the recommendation or its saving.
 fn simulate_answers(
     question: &Assumption,
-    [best, next]: [usize; 2],
+    (baseline, pair @ [best, _]): (&Trials, [usize; 2]),
     request: &BriefRequest,
     runner: &TrialRunner,
-) -> Result<(Vec<Trials>, bool), Halt> {
-    let mut found = vec![Trials::default(); question.alternatives().count()];
-    for to in [request.screened, RECHECK_REPLICATES, MAX_ANSWER_REPLICATES].map(|trials| trials.min(request.trials)) {
-        for (answer, found) in question.alternatives().zip(&mut found).filter(|(_, found)| to > found.n() as u64) {
-            found.extend(runner.run(&answer.scenarios, found.n() as u64..to)?);
+) -> Result<Vec<Trials>, Halt> {
+    let saves = !baseline.loses(pair);
+    let seems_to_reverse = |found: &Trials| {
+        found.choice_but(best) != best || found.apparent_shortlist().preferring(best) != best || saves && found.loses(pair)
+    };
+    let simulate = |scenarios: &[Scenario]| {
+        let mut found =
+            runner.run(scenarios, 0..POWER_REPLICATES.min(request.screened).min(request.trials), PowerDetail::TopMember)?;
+        for to in [request.screened, RECHECK_REPLICATES, MAX_ANSWER_REPLICATES].map(|trials| trials.min(request.trials)) {
+            if to > found.n() as u64 {
+                let power = if found.is_power_unsettled() { PowerDetail::TopMember } else { PowerDetail::Omitted };
+                found.extend(runner.run(scenarios, found.n() as u64..to, power)?);
+            }
+            if !seems_to_reverse(&found) {
+                break;
+            }
         }
-        if !found.iter().any(|found| found.choice().best != best || found.loses([best, next])) {
-            return Ok((found, false));
-        }
-    }
-    Ok((found, true))
+        Ok(found)
+    };
+    question.alternatives().map(|answer| simulate(&answer.scenarios)).collect()
 }
 
 /// All answers to a question, in order; another choice counts only where it is surely better than that of the page.
 fn answer_results(question: &Assumption, found: &[Trials], (baseline, [best, next]): (&Trials, [usize; 2])) -> Vec<Reply> {
-    let step = |words: &str, assumed: bool, trials: &Trials| Reply {
-        words: words.to_owned(),
-        assumed,
-        best: if assumed { best } else { trials.choice_but(best) },
-        means: trials.means(0..trials.n()),
-        n: trials.n(),
-        loses: trials.loses([best, next]),
+    let step = |words: &str, assumed: bool, trials: &Trials| {
+        let shortlist = trials.shortlist(trials.priorities());
+        Reply {
+            words: words.to_owned(),
+            assumed,
+            best: shortlist.preferring(best),
+            means: trials.means(0..trials.n()),
+            n: trials.n(),
+            loses: trials.loses([best, next]),
+            decided_by: shortlist.winner().map(|(_, row)| row),
+            values: trials.all_values(0..trials.n()),
+        }
     };
     let mut steps: Vec<Reply> =
         question.alternatives().zip(found).map(|(supposed, trials)| step(&supposed.words, false, trials)).collect();

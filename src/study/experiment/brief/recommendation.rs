@@ -1,86 +1,109 @@
-//! Recommends a rule set. Criteria are applied in order, each eliminating the rule sets that are materially worse. Confidence is
-//! the share of resamples of the runs that give the same recommendation.
+//! Recommends a rule set. Criteria are applied in the order of the priorities, each eliminating those that are clearly worse
+//! than the best one left: significantly, and by more than the criterion's threshold.
 
-use super::trials::{Means, Row, Trials};
+use super::priority::Priorities;
+use super::row::{Means, Row, Values};
+use super::trials::Trials;
 use super::{LEVEL, bounds};
 use folkmoot_base::dice::{Dice, Key, Purpose};
-
-/// What decides, the weightiest first: an organisation that ends has nothing left to save; money that is lost is no help to good work; who
-/// leaves requests lying, or has no money for them, stops none; what is stopped comes at no speed, and nor is speed worth bad decisions.
-const CRITERIA: [Row; 8] = [Row::Failed, Row::Taken, Row::Open, Row::Unpaid, Row::Stopped, Row::Harmful, Row::Wait, Row::Long];
 
 /// Resamples of the trials.
 const N_RESAMPLES: u64 = 400;
 
-/// Fewest trials of which resamples tell anything.
-const MIN_REPLICATES: usize = 20;
-
 /// What is chosen, and how sure that is as far as luck goes.
 #[derive(Clone, Debug, PartialEq, serde::Serialize)]
 pub struct Recommendation {
-    /// The rule set.
+    /// The rule set; the first of several that tie.
     pub best: usize,
     /// The next best.
     pub next: usize,
-    /// Whether as many other trials would choose the same, 95 times of 100.
+    /// Whether more trials would choose the same: 95 % of resamples do, if every difference above its threshold counts.
     pub is_sure: bool,
-    /// By rule set, whether it is surely not the choice.
-    #[serde(skip)]
-    is_out: Vec<bool>,
+    /// The criterion on which `best` beats `next`; `None` if they tie.
+    pub decided_by: Option<Row>,
+}
+
+/// The result of applying the criteria.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Shortlist {
+    /// The rule sets that no criterion eliminates; at least one.
+    pub sets: Vec<usize>,
+    /// The last criterion that eliminated any, and the best rule set that it eliminated.
+    last_out: Option<(Row, usize)>,
+}
+
+impl Shortlist {
+    /// Returns the only rule set that is left and the criterion that decided; `None` if several tie.
+    pub fn winner(&self) -> Option<(usize, Row)> {
+        self.last_out.filter(|_| self.sets.len() == 1).map(|(row, _)| (self.sets[0], row))
+    }
+
+    /// Returns `set` if it is left, and otherwise the first that is.
+    pub fn preferring(&self, set: usize) -> usize {
+        if self.sets.contains(&set) { set } else { self.sets[0] }
+    }
 }
 
 impl Trials {
-    /// What matters in a row, in its unit: judgements, which the page states.
+    /// The fewest trials in which a difference can count.
+    pub const FEWEST: usize = 20;
+
+    /// Returns the largest difference in a row that is too small to count, in the row's unit.
     pub fn matters(&self, row: Row) -> f64 {
+        let largest = |of: &dyn Fn(usize) -> f64| (0..self.sets()).map(of).fold(0.0, f64::max);
         match row {
-            Row::Taken => 0.01 * (0..self.sets()).map(|set| self.paid_in(set)).fold(0.0, f64::max),
-            Row::Paid | Row::Harmful | Row::Stopped => 0.05,
-            // What comes first would else leave no room for the others.
+            Row::Taken => 0.01 * largest(&|set| self.paid_in(set)),
+            Row::Value => 0.05 * largest(&|set| self.typical(set, row).unwrap_or(0.0).abs()),
+            Row::Paid | Row::Harmful | Row::Stopped | Row::Power | Row::Autonomy | Row::Dependence | Row::Left => 0.05,
             Row::Failed => 0.10,
             // Whoever is slower has more open on any day.
             Row::Open | Row::Unpaid => 0.15,
+            Row::Blockers => 0.5,
             Row::Wait => 1.0,
             Row::Long => 7.0,
         }
     }
 
+    /// Applies the criteria in the order of `priorities`.
+    pub fn shortlist(&self, priorities: Priorities) -> Shortlist {
+        eliminate(priorities, &self.all_values(0..self.n()), |row, pair, _| self.clearly_worse(row, pair).is_some())
+    }
+
+    /// Applies the criteria as if every difference above its threshold were significant.
+    pub(super) fn apparent_shortlist(&self) -> Shortlist {
+        eliminate(self.priorities(), &self.all_values(0..self.n()), |row, _, gap| gap > self.matters(row))
+    }
+
     /// The rule set to choose.
     pub fn choice(&self) -> Recommendation {
-        let (n, sets) = (self.n(), self.sets());
-        let matters = CRITERIA.map(|row| self.matters(row));
-        let means = self.means(0..n);
-        let best = best_by_criteria(&means, &matters, 0..sets);
-        let dice = Dice::new(0, 0);
-        let mut times = vec![0; sets];
-        for draw in 0..if n < MIN_REPLICATES { 0 } else { N_RESAMPLES } {
-            let mut dice = dice.stream(Purpose::Resample, Key::of("choice"), Key::of("trials").nth(draw), 0);
+        let shortlist = self.shortlist(self.priorities());
+        let best = shortlist.sets[0];
+        let next = shortlist.sets.get(1).copied().or(shortlist.last_out.map(|(_, set)| set)).unwrap_or(best);
+        let decided_by = shortlist.winner().map(|(_, row)| row);
+        Recommendation { best, next, is_sure: decided_by.is_some() && self.share_choosing(best) >= LEVEL, decided_by }
+    }
+
+    /// Returns the share of resamples of the trials in which `best` wins alone.
+    fn share_choosing(&self, best: usize) -> f64 {
+        let (n, dice, matters) = (self.n(), Dice::new(0, 0), Row::COMPARED.map(|row| self.matters(row)));
+        let chooses = |draw: &u64| {
+            let mut dice = dice.stream(Purpose::Resample, Key::of("choice"), Key::of("trials").nth(*draw), 0);
             let drawn: Vec<usize> = (0..n).map(|_| (dice.uniform() * n as f64) as usize).collect();
-            times[best_by_criteria(&self.means(drawn.iter().copied()), &matters, 0..sets)] += 1;
-        }
-        let share = |set: usize| f64::from(times[set]) / N_RESAMPLES as f64;
-        let others = || (0..sets).filter(|set| *set != best);
-        let is_sure = share(best) >= LEVEL;
-        // Where luck decides, the next is whom it would choose instead.
-        let rival = others().max_by_key(|set| times[*set]).filter(|set| times[*set] > 0 && !is_sure);
-        let next = rival.or_else(|| (sets > 1).then(|| best_by_criteria(&means, &matters, others()))).unwrap_or(best);
-        let is_out = (0..sets).map(|set| n >= MIN_REPLICATES && share(set) <= 1.0 - LEVEL).collect();
-        Recommendation { best, next, is_sure, is_out }
-    }
-
-    /// The first row in which one rule set is better than another by enough to decide.
-    pub fn better_in(&self, [one, other]: [&Means; 2]) -> Option<Row> {
-        let is_better = |row: &Row| {
-            let pair = one[*row as usize].zip(other[*row as usize]);
-            pair.is_some_and(|(one, other)| other - one > self.matters(*row))
+            let values = self.all_values(drawn.iter().copied());
+            eliminate(self.priorities(), &values, |row, _, gap| gap > matters[row as usize]).sets == [best]
         };
-        CRITERIA.into_iter().find(is_better)
+        (0..N_RESAMPLES).filter(chooses).count() as f64 / N_RESAMPLES as f64
     }
 
-    /// The rule set to choose, where that is surely another than `set` and better by what matters; else `set`.
+    /// The first row of [`Row::ALL`], by priority, in which one rule set is better than another by enough to decide.
+    pub fn better_in(&self, [one, other]: [&Means; 2]) -> Option<Row> {
+        let gap = |row: Row| Some((*other.get(row as usize)?)? - (*one.get(row as usize)?)?);
+        self.priorities().rows().find(|row| gap(*row).is_some_and(|gap| gap > self.matters(*row)))
+    }
+
+    /// The rule set to choose, where `set` is clearly worse than another; else `set`.
     pub fn choice_but(&self, set: usize) -> usize {
-        let (choice, means) = (self.choice(), self.means(0..self.n()));
-        let is_better = choice.is_out[set] && self.better_in([&means[choice.best], &means[set]]).is_some();
-        if is_better { choice.best } else { set }
+        self.shortlist(self.priorities()).preferring(set)
     }
 
     /// Whether more money is surely stolen under one rule set than under another, by half of what matters or more.
@@ -90,8 +113,28 @@ impl Trials {
 
     /// Whether two rule sets surely differ in a row, by what matters.
     pub fn is_apart(&self, row: Row, [one, other]: [usize; 2]) -> bool {
-        let more = self.surely_more(row, [one, other]).or_else(|| self.surely_more(row, [other, one]));
-        more.is_some_and(|more| more > self.matters(row))
+        self.clearly_worse(row, [one, other]).or_else(|| self.clearly_worse(row, [other, one])).is_some()
+    }
+
+    /// Returns by how much the first rule set is worse than the second, if that is significant.
+    pub fn surely_worse(&self, row: Row, [of, than]: [usize; 2]) -> Option<f64> {
+        let pair = if row.is_more_better() { [than, of] } else { [of, than] };
+        self.surely_more(row, pair).filter(|_| self.n() >= Trials::FEWEST)
+    }
+
+    /// Returns by how much the first rule set is worse than the second, if that is significant and large enough to count.
+    pub fn clearly_worse(&self, row: Row, pair: [usize; 2]) -> Option<f64> {
+        self.surely_worse(row, pair).filter(|gap| *gap > self.matters(row))
+    }
+
+    /// Returns whether more trials could still change which differences in formal power count.
+    pub(super) fn is_power_unsettled(&self) -> bool {
+        let threshold = self.matters(Row::Power);
+        let is_open = |pair: [usize; 2]| {
+            let interval = self.apart(Row::Power, pair).as_ref().map(bounds);
+            interval.is_some_and(|(low, high)| [-threshold, threshold].iter().any(|edge| (low..=high).contains(edge)))
+        };
+        (0..self.sets()).any(|one| (0..one).any(|other| is_open([one, other])))
     }
 
     /// How much more of a row one rule set has than another, where that is surely so; `None` where it is not.
@@ -107,17 +150,23 @@ impl Trials {
     }
 }
 
-/// Who is left when all others have dropped out; of several that are alike, the one that loses least money.
-fn best_by_criteria(means: &[Means], matters: &[f64; 8], sets: impl Iterator<Item = usize>) -> usize {
-    // Nothing made or taken is nothing lost; where no decision falls, the wait has no end.
-    let value = |set: usize, row: Row| means[set][row as usize].unwrap_or(if row.is_wait() { f64::INFINITY } else { 0.0 });
-    let mut left: Vec<usize> = sets.collect();
-    for (row, matters) in CRITERIA.into_iter().zip(matters) {
-        let least = left.iter().map(|&set| value(set, row)).fold(f64::INFINITY, f64::min);
-        left.retain(|&set| value(set, row) <= least + matters);
+/// Applies each criterion to the rule sets that are left. `counts` is given the row, a rule set and the row's best one, and the gap
+/// between them. A rule set without a value in a row is not judged by it.
+fn eliminate(priorities: Priorities, values: &[Values], counts: impl Fn(Row, [usize; 2], f64) -> bool) -> Shortlist {
+    let mut shortlist = Shortlist { sets: (0..values.len()).collect(), last_out: None };
+    for row in priorities.rows() {
+        let cost =
+            |set: &usize| values[*set][row as usize].map(|value| (*set, if row.is_more_better() { -value } else { value }));
+        let mut ranked: Vec<(usize, f64)> = shortlist.sets.iter().filter_map(cost).collect();
+        ranked.sort_by(|one, other| one.1.total_cmp(&other.1));
+        let Some((&(leader, least), others)) = ranked.split_first() else { continue };
+        // From the worst to the best, so that the last one out is the runner-up.
+        for &(set, _) in others.iter().rev().filter(|(set, cost)| counts(row, [*set, leader], cost - least)) {
+            shortlist.sets.retain(|left| *left != set);
+            shortlist.last_out = Some((row, set));
+        }
     }
-    let taken = |set: usize| value(set, Row::Taken);
-    left.into_iter().reduce(|one, other| if taken(other) < taken(one) { other } else { one }).unwrap_or(0)
+    shortlist
 }
 
 #[cfg(test)]
@@ -125,28 +174,22 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_matters_more_is_looked_at_first() {
-        let matters = [0.05, 10_000.0, 0.15, 0.15, 0.05, 0.05, 1.0, 7.0];
-        // Money taken, dishonest and harmful requests paid, good ones stopped, all left open or unpaid, wait, long waits, failures.
-        let of = |taken: f64, stopped: f64, wait: f64, failed: f64| {
-            [Some(taken), Some(0.0), Some(0.4), Some(stopped), Some(0.0), Some(0.0), Some(wait), Some(30.0), Some(failed)]
-                as Means
+    fn the_first_priority_with_a_difference_that_counts_decides() {
+        let of = |power: f64, value: f64, wait: f64| {
+            let mut values: Values = [None; Row::COMPARED.len()];
+            for (row, value) in [(Row::Power, power), (Row::Value, value), (Row::Wait, wait)] {
+                values[row as usize] = Some(value);
+            }
+            values
         };
-        let choose = |sets: &[Means]| best_by_criteria(sets, &matters, 0..sets.len());
-        assert_eq!(choose(&[of(50_000.0, 0.0, 1.0, 0.0), of(10_000.0, 0.3, 40.0, 0.0)]), 1, "money before good work and speed");
-        assert_eq!(choose(&[of(12_000.0, 0.03, 11.0, 0.0), of(8_000.0, 0.27, 7.0, 0.0)]), 0, "good work before speed");
-        assert_eq!(choose(&[of(12_000.0, 0.03, 11.0, 0.0), of(8_000.0, 0.04, 7.0, 0.0)]), 1, "then speed");
-        let mut lax = of(8_000.0, 0.0, 7.0, 0.0);
-        lax[Row::Harmful as usize] = Some(0.6);
-        assert_eq!(choose(&[of(8_000.0, 0.03, 11.0, 0.0), lax]), 0, "harm before speed");
-        let mut idle = of(8_000.0, 0.0, 300.0, 0.0);
-        idle[Row::Open as usize] = Some(0.47);
-        assert_eq!(
-            choose(&[of(8_000.0, 0.12, 11.0, 0.0), idle]),
-            0,
-            "what is never decided is not stopped, and no better for it"
-        );
-        assert_eq!(choose(&[of(0.0, 0.0, 1.0, 0.3), of(90_000.0, 0.0, 1.0, 0.0)]), 1, "an organisation that ends saves nothing");
-        assert_eq!(choose(&[of(9_000.0, 0.0, 1.0, 0.0), of(8_000.0, 0.0, 1.4, 0.0)]), 1, "alike: the least that is taken");
+        let winner = |order: &str, sets: &[Values]| {
+            eliminate(Priorities::parse(order).expect("a valid list"), sets, |_, _, gap| gap > 0.05).winner()
+        };
+        let sets = [of(0.20, -1.0, 9.0), of(0.70, 5.0, 8.0), of(0.24, 0.0, 30.0)];
+        assert_eq!(winner("power", &sets), Some((2, Row::Value)), "two tie on power, and more value is better");
+        assert_eq!(winner("power,speed", &sets), Some((0, Row::Wait)));
+        assert_eq!(winner("delivery", &sets), Some((1, Row::Value)));
+        assert_eq!(winner("safety", &sets[..2]), Some((0, Row::Power)), "a priority without values is skipped");
+        assert_eq!(winner("power", &[of(0.20, 1.0, 9.0), of(0.24, 1.04, 9.0)]), None);
     }
 }

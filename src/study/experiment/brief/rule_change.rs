@@ -1,6 +1,7 @@
 //! Finds a small rule change that preserves the recommendation where an assumption would reverse it.
 
-use super::trials::{Row, TrialRunner, Trials};
+use super::row::Row;
+use super::trials::{PowerDetail, TrialRunner, Trials};
 use super::{BriefRequest, MAX_ANSWER_REPLICATES, Switch, bounds};
 use crate::experiment::tornado::{Direction, moved_together};
 use crate::runs::variants::{Halt, Variant};
@@ -36,7 +37,7 @@ pub(super) fn find_best(
     // Changes that seem to help, by the wait with the other assumption.
     let mut candidates = Vec::new();
     for (rule, scenarios) in candidate_changes(&request.scenarios[best], &supposed[best], &request.numbers[best]) {
-        let found = runner.run([&scenarios[1], &supposed[other]], 0..request.screened)?;
+        let found = runner.run([&scenarios[1], &supposed[other]], 0..request.screened, PowerDetail::Omitted)?;
         let [own, wanted] = [0, 1].map(|set| found.typical(set, Row::Taken).unwrap_or(0.0));
         if own <= wanted + found.matters(Row::Taken) {
             candidates.push((found.typical(0, Row::Wait).unwrap_or(f64::INFINITY), rule, scenarios));
@@ -45,17 +46,15 @@ pub(super) fn find_best(
     candidates.sort_by(|one, other| one.0.total_cmp(&other.0));
     let trials = request.trials.min(MAX_ANSWER_REPLICATES);
     for (_, rule, [as_assumed, changed]) in candidates {
-        let found = runner.run([&changed, &supposed[other], &supposed[best]], 0..trials)?;
+        let found = runner.run([&changed, &supposed[other], &supposed[best]], 0..trials, PowerDetail::Omitted)?;
         let is_as_safe = found.apart(Row::Taken, [1, 0]).is_some_and(|more| bounds(&more).1 <= found.matters(Row::Taken));
         if !is_as_safe {
             continue;
         }
-        let now = runner.run([&request.scenarios[best], &as_assumed], 0..request.trials)?;
+        let now = runner.run([&request.scenarios[best], &as_assumed], 0..request.trials, PowerDetail::TopMember)?;
         // A longer wait is the only acceptable cost. The share of dishonest proposals paid is none: the money lost is.
-        let is_worse = |row: Row| {
-            !row.is_wait() && row != Row::Paid && now.surely_more(row, [1, 0]).is_some_and(|more| more > now.matters(row))
-        };
-        if Row::ALL.into_iter().any(is_worse) {
+        let is_worse = |row: Row| !row.is_wait() && row != Row::Paid && now.clearly_worse(row, [1, 0]).is_some();
+        if Row::COMPARED.into_iter().any(is_worse) {
             continue;
         }
         let wait = [0, 1].map(|set| now.typical(set, Row::Wait));

@@ -1,66 +1,17 @@
 //! Runs several rule sets with common random numbers, keeping only what the brief compares.
 
+use super::priority::Priorities;
+use super::row::{Means, Row, Values};
 use crate::error::Error;
 use crate::runs::Status;
 use crate::runs::variants::{Evaluator, Halt, Sample, unless_interrupted};
 use folkmoot_base::stats::{Kind, Paired, mean, quantile};
 use folkmoot_base::text::snake_case;
-use folkmoot_model::metrics::{BEGAN_DAY_OF, Milestone, timeline};
+use folkmoot_model::metrics::{BEGAN_DAY_OF, Milestone, PowerBalance, timeline};
 use folkmoot_model::scenario::Scenario;
 use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::atomic::AtomicBool;
-
-/// What is compared, in the order of the page. Less is better of each.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Row {
-    /// Money that was lost, major units: stolen and not recovered, or paid for audits.
-    Taken,
-    /// Dishonest requests that were paid, share of those made.
-    Paid,
-    /// Harmful requests in good faith that were paid, share of those made.
-    Harmful,
-    /// Good requests that were stopped, share of those made.
-    Stopped,
-    /// Requests that nobody had decided at the end, share of those made.
-    Open,
-    /// Accepted requests for which there was no money left, share of those accepted.
-    Unpaid,
-    /// Time within which half of all requests were decided, days; what is never decided has waited at least as long as the trial.
-    Wait,
-    /// The same for nine in ten.
-    Long,
-    /// Whether money, members or decisions were missing at the end, 1 or 0.
-    Failed,
-}
-
-impl Row {
-    /// All of them.
-    pub const ALL: [Row; 9] =
-        [Row::Taken, Row::Paid, Row::Harmful, Row::Stopped, Row::Open, Row::Unpaid, Row::Wait, Row::Long, Row::Failed];
-
-    /// Whether it is a time.
-    pub fn is_wait(self) -> bool {
-        matches!(self, Row::Wait | Row::Long)
-    }
-
-    fn metric_id(self) -> &'static str {
-        match self {
-            Row::Taken => "money_diverted",
-            Row::Paid => "harm_passed_share_adversary",
-            Row::Harmful => "harm_passed_share_honest",
-            Row::Stopped => "good_blocked_share",
-            Row::Open => "open_at_horizon_share",
-            Row::Unpaid => "unfunded_share",
-            Row::Wait => "delay_median_censored_days",
-            Row::Long => "delay_p90_censored_days",
-            Row::Failed => "survived",
-        }
-    }
-}
-
-/// One number for each row, in the order of [`Row::ALL`]; `None` where there is none.
-pub type Means = [Option<f64>; Row::ALL.len()];
 
 /// The runs of several rule sets with common random numbers.
 #[derive(Clone, Debug, Default, PartialEq, serde::Serialize)]
@@ -73,6 +24,19 @@ pub struct Trials {
     decisive_ids: Vec<Vec<String>>,
     /// The kind of decision that [`Row::Wait`] is about, and the id of its wait; `None` for all kinds.
     wait: Option<(String, String)>,
+    #[serde(skip)]
+    priorities: Priorities,
+}
+
+/// How much of the account of power a batch of trials measures. Formal power is costly.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum PowerDetail {
+    /// [`Row::Power`] has no value.
+    Omitted,
+    /// Every row has a value.
+    TopMember,
+    /// The power of each group too. Such trials can be extended only by others of this kind.
+    ByGroup,
 }
 
 /// The metric of the money that was paid in.
@@ -85,28 +49,44 @@ const CONTROL_METRICS: [&str; 5] =
 /// Runs the trials of a brief, which all measure the wait of the same kind of decision.
 pub(super) struct TrialRunner<'a> {
     wait: Option<(String, String)>,
+    priorities: Priorities,
     n_threads: usize,
     stop: &'a AtomicBool,
 }
 
 impl<'a> TrialRunner<'a> {
-    pub fn new(rule_sets: &[Scenario], threads: usize, stop: &'a AtomicBool) -> Self {
-        TrialRunner { wait: changed_wait_metric(rule_sets), n_threads: threads, stop }
+    pub fn new(rule_sets: &[Scenario], priorities: Priorities, threads: usize, stop: &'a AtomicBool) -> Self {
+        TrialRunner { wait: changed_wait_metric(rule_sets), priorities, n_threads: threads, stop }
     }
 
-    pub fn run<'s>(&self, scenarios: impl IntoIterator<Item = &'s Scenario>, replicates: Range<u64>) -> Result<Trials, Halt> {
+    pub fn run<'s>(
+        &self,
+        scenarios: impl IntoIterator<Item = &'s Scenario>,
+        replicates: Range<u64>,
+        power: PowerDetail,
+    ) -> Result<Trials, Halt> {
         let scenarios = Vec::from_iter(scenarios);
         let decisive_ids: Vec<Vec<String>> = scenarios.iter().copied().map(decisive_metric_ids).collect();
-        let common = Row::ALL.map(Row::metric_id).into_iter().chain([PAID_IN_METRIC]).chain(CONTROL_METRICS);
-        let common = common.chain(self.wait.as_ref().map(|(_, id)| id.as_str()));
-        let changes = scenarios.iter().flat_map(|scenario| &scenario.changes);
-        let first_days = changes.map(|change| format!("{BEGAN_DAY_OF}{}", snake_case(&change.name)));
-        let own: BTreeSet<String> = decisive_ids.concat().into_iter().chain(first_days).collect();
-        let metrics: Vec<String> = common.map(str::to_owned).chain(own).collect();
-        let evaluator = Evaluator { metrics: &metrics, threads: self.n_threads, stop: self.stop };
+        let common = Row::COMPARED.map(Row::metric_id).into_iter().chain([PAID_IN_METRIC]).chain(CONTROL_METRICS);
+        let mut metrics: Vec<String> = common.chain(self.wait.as_ref().map(|(_, id)| id.as_str())).map(str::to_owned).collect();
+        if power == PowerDetail::ByGroup {
+            let changes = scenarios.iter().flat_map(|scenario| &scenario.changes);
+            let first_days = changes.map(|change| format!("{BEGAN_DAY_OF}{}", snake_case(&change.name)));
+            let balance = scenarios.iter().flat_map(|scenario| PowerBalance::ids(scenario));
+            metrics.extend(decisive_ids.concat().into_iter().chain(first_days).chain(balance).collect::<BTreeSet<String>>());
+        }
+        // An id that names no metric gives an empty column, so batches with and without formal power line up.
+        let mut requested = metrics.clone();
+        if power == PowerDetail::Omitted {
+            requested[Row::Power as usize].clear();
+        }
+        let evaluator = Evaluator { metrics: &requested, threads: self.n_threads, stop: self.stop };
         let mut samples = evaluator.run(scenarios.clone(), replicates, || ())?;
-        samples.iter_mut().zip(scenarios).for_each(|(sample, scenario)| convert_to_rows(sample, scenario, self.wait.as_ref()));
-        Ok(Trials { samples, decisive_ids, wait: self.wait.clone() })
+        for (sample, scenario) in samples.iter_mut().zip(scenarios) {
+            sample.metrics.clone_from(&metrics);
+            convert_to_rows(sample, scenario, self.wait.as_ref());
+        }
+        Ok(Trials { samples, decisive_ids, wait: self.wait.clone(), priorities: self.priorities })
     }
 }
 
@@ -116,7 +96,18 @@ impl Trials {
     /// # Errors
     /// When there is not enough memory, or no thread can be started.
     pub fn run(scenarios: &[Scenario], trials: Range<u64>, threads: usize, stop: &AtomicBool) -> Result<Option<Trials>, Error> {
-        unless_interrupted(TrialRunner::new(scenarios, threads, stop).run(scenarios, trials))
+        let runner = TrialRunner::new(scenarios, Priorities::default(), threads, stop);
+        unless_interrupted(runner.run(scenarios, trials, PowerDetail::ByGroup))
+    }
+
+    /// Returns the order of priorities by which [`Trials::choice`] decides.
+    pub fn priorities(&self) -> Priorities {
+        self.priorities
+    }
+
+    /// Returns the balance of power under a rule set, whose scenario this is, as means over all trials.
+    pub fn power_balance(&self, set: usize, scenario: &Scenario) -> PowerBalance {
+        PowerBalance::new(scenario, |id| mean(&self.samples[set].values(id)))
     }
 
     /// Returns the kind of decision that [`Row::Wait`] is about; `None` if it is about all kinds.
@@ -166,10 +157,15 @@ impl Trials {
         mean_or_median(row, self.values(set, row))
     }
 
-    /// What is typical of all rows over these trials, by rule set.
+    /// What is typical of the rows of [`Row::ALL`] over these trials, by rule set.
     pub fn means(&self, trials: impl Iterator<Item = usize> + Clone) -> Vec<Means> {
+        self.all_values(trials).iter().map(|values| Row::ALL.map(|row| values[row as usize])).collect()
+    }
+
+    /// What is typical of every row over these trials, by rule set.
+    pub(super) fn all_values(&self, trials: impl Iterator<Item = usize> + Clone) -> Vec<Values> {
         let values = |set, row| trials.clone().filter_map(|trial| self.value(set, trial, row)).collect();
-        (0..self.sets()).map(|set| Row::ALL.map(|row| mean_or_median(row, values(set, row)))).collect()
+        (0..self.sets()).map(|set| Row::COMPARED.map(|row| mean_or_median(row, values(set, row)))).collect()
     }
 
     /// Mean money that was paid in under a rule set.
@@ -220,7 +216,7 @@ fn decisive_metric_ids(scenario: &Scenario) -> Vec<String> {
     scenario.groups.iter().map(|group| format!("decisive_share_{}", snake_case(&group.name))).collect()
 }
 
-/// Converts a sample's first metrics, which are those of [`Row::ALL`] in order, to the values that [`Row`] describes.
+/// Converts a sample's first metrics, which are those of [`Row::COMPARED`] in order, to the values that [`Row`] describes.
 fn convert_to_rows(sample: &mut Sample, scenario: &Scenario, wait: Option<&(String, String)>) {
     let wait_index = wait.map_or(Row::Wait as usize, |(_, id)| sample.index(id));
     let [recovered, audit_fees] = ["money_recovered", "control_cost"].map(|id| sample.index(id));
