@@ -54,7 +54,10 @@ fn formal_power_is_the_shapley_index_with_a_share_for_whoever_silence_serves() {
     let by_money = r#"{ name = "vote", vote = { body = "board", period = "3 days", weight = "contribution" } }"#;
     let wait = r#"{ name = "wait", timelock = { delay = "2 days" } }"#;
     let round = r#"{ name = "round", round = { body = "board", every = "30 days", budget = 3_000, weight = "contribution" } }"#;
-    let cases: [(&[&str], [f64; 4]); 6] = [
+    let poll = r#"{ name = "poll", optional = "50%", executive = { body = "office" } }"#;
+    let cases: [(&[&str], [f64; 4]); 7] = [
+        // A stage that proposers may avoid gives no power.
+        (&[poll, wait], [1.0, 0.0, 0.0, 0.5]),
         (&[VOTE], [0.0, 1.0 / 6.0, 5.0 / 6.0, 1.0 / 6.0]),
         (&[by_money], [0.0, 1.0, 0.0, 1.0]),
         // The proposer and five of six are needed: the proposer is pivotal in the last two of seven places.

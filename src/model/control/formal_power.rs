@@ -5,7 +5,7 @@
 
 use super::proposal_case::ProposalCase;
 use super::{CostBand, bands};
-use crate::scenario::{Pays, Scenario};
+use crate::scenario::Scenario;
 use crate::world::World;
 use folkmoot_base::dice::Stream;
 use folkmoot_base::power::Compound;
@@ -51,9 +51,10 @@ pub(crate) fn flows(rules: &Scenario, hostile: Option<SourceId>) -> Vec<Flow> {
         let costs = (0..N_COST_QUANTILES).map(|step| Money((quantile(step) * Money::MAJOR as f64) as u64));
         let is_payable = |cost: &Money| rules.largest_payment(source, *cost).is_none_or(|(most, _)| *cost <= most);
         let costs: Vec<Money> = costs.filter(is_payable).collect();
-        for band in bands(&rules.kinds[source.kind.idx()].route) {
+        let kind = &rules.kinds[source.kind.idx()];
+        for band in bands(&kind.route) {
             let within = || costs.iter().filter(|cost| band.contains(**cost));
-            let money = if source.pays == Pays::Nothing { 0.0 } else { within().map(|cost| cost.major()).sum() };
+            let money = if kind.moves_money { within().map(|cost| cost.major()).sum() } else { 0.0 };
             let n = within().count() as f64;
             flows.extend((n > 0.0).then_some(Flow { source: id, band, sizes: [rate * money, rate * n, n] }));
         }

@@ -5,7 +5,7 @@ use crate::scenario::{BenefitsFrom, Scenario, Source};
 use crate::world::World;
 use folkmoot_base::power::{Acts, Assembly, Compound, Seat, Seating};
 use folkmoot_base::rules::election::{Ballot, Election};
-use folkmoot_base::rules::route::{Decider, Judge, advance, begin};
+use folkmoot_base::rules::route::{Decider, Judge, advance, begin, bypass};
 use folkmoot_base::rules::weight::Basis;
 use folkmoot_base::rules::{Asks, Ending, Facts, Next, Route, Stage, Step, Vote};
 use folkmoot_base::units::{BodyId, GroupId, Money, PartyId, SourceId, StageId, Ticks, Weight};
@@ -120,9 +120,9 @@ impl<'w> ProposalCase<'w> {
         (0..self.route.len()).map(StageId::at)
     }
 
-    /// The stages in which a body is asked if nothing is escalated.
+    /// The stages in which a body is asked if nothing is escalated and no optional stage is taken.
     pub fn regular_stages(&self) -> impl Iterator<Item = StageId> {
-        let applies = |stage: &Stage| !stage.guard.only_escalated && stage.guard.holds(self.cost_band.cost());
+        let applies = |stage: &Stage| stage.optional.is_none() && !stage.guard.only_escalated && stage.guard.holds(self.cost_band.cost());
         self.all_stages().filter(move |id| applies(&self.route[id.idx()]) && self.deciding_body(*id).is_some())
     }
 
@@ -134,12 +134,20 @@ impl<'w> ProposalCase<'w> {
 
     /// Whether a proposal passes the whole route if nobody votes, consents or objects.
     pub fn passes_in_silence(&self) -> bool {
-        let next = |step: &Step| {
-            let (Step::Enter(id) | Step::Escalate(id)) = *step else { return None };
-            Some(advance(self.route, id, self.ending_in_silence(id)?, self.cost_band.cost(), u8::MAX))
-        };
-        let steps = std::iter::successors(Some(begin(self.route, self.cost_band.cost())), next);
-        steps.take(self.route.len() + 1).any(|step| step == Step::Passed)
+        let cost = self.cost_band.cost();
+        let (mut steps, mut entered) = (vec![begin(self.route, cost)], Vec::new());
+        while let Some(step) = steps.pop() {
+            match step {
+                Step::Passed => return true,
+                Step::Enter(id) | Step::Escalate(id) if !entered.contains(&id) => {
+                    entered.push(id);
+                    steps.extend(bypass(self.route, step, cost));
+                    steps.extend(self.ending_in_silence(id).map(|ending| advance(self.route, id, ending, cost, u8::MAX)));
+                }
+                _ => {}
+            }
+        }
+        false
     }
 
     fn ending_in_silence(&self, id: StageId) -> Option<Ending> {
