@@ -14,17 +14,20 @@ const SELF_PENALTY: f64 = DISTRUST_PENALTY / 2.0;
 ///
 /// * `votes`: filled with the votes of each chair of the body.
 pub fn elect(view: View, body: BodyId, votes: &mut Vec<u64>) {
-    count_votes(view, body, view.votes_each(body), &[], votes);
+    count_votes(view, body, view.votes_each(body), &Vec::from_iter(view.candidates(body)), votes);
 }
+
+/// A candidate and its chair.
+type Candidate = (usize, PartyId);
 
 /// The count of an election, with buffers that serve every election of a run.
 #[derive(Default)]
 pub(crate) struct ElectionCount {
-    /// By chair, like the next two.
+    /// By chair.
     votes: Vec<u64>,
-    /// Who was not nominated, or has been given a seat.
-    is_excluded: Vec<bool>,
-    /// First preferences among the candidates who are still in a run-off; `None` for the others.
+    /// Those who were nominated and have no seat yet.
+    candidates: Vec<Candidate>,
+    /// By chair, the first preferences of the candidates who are still in a run-off; `None` for the others.
     support: Vec<Option<u64>>,
     /// By elector, the chair that its ballot counts for in a run-off.
     preferred: Vec<Option<usize>>,
@@ -33,45 +36,46 @@ pub(crate) struct ElectionCount {
 impl ElectionCount {
     /// Holds today's election of a body, and returns a score for each chair. The highest scores above 0 take the open seats.
     pub fn hold(&mut self, view: View, body: BodyId) -> &[u64] {
-        self.is_excluded.clear();
+        self.candidates.clear();
+        self.candidates.extend(view.candidates(body));
         if let Some(needed) = view.nomination_weight(body) {
-            count_votes(view, body, view.n_open_seats(body), &[], &mut self.votes);
-            self.is_excluded.extend(self.votes.iter().map(|support| *support < needed));
+            count_votes(view, body, view.n_open_seats(body), &self.candidates, &mut self.votes);
+            self.candidates.retain(|(seat, _)| self.votes[*seat] >= needed);
         }
         if view.is_ranked(body) {
-            self.is_excluded.resize(view.n_chairs(body), false);
             self.votes.clear();
             self.votes.resize(view.n_chairs(body), 0);
             for score in (1..=view.n_open_seats(body)).rev() {
                 let Some(winner) = self.run_off(view, body) else { break };
-                (self.votes[winner], self.is_excluded[winner]) = (score.into(), true);
+                self.votes[winner] = score.into();
+                self.candidates.retain(|(seat, _)| *seat != winner);
             }
         } else {
-            count_votes(view, body, view.votes_each(body), &self.is_excluded, &mut self.votes);
+            count_votes(view, body, view.votes_each(body), &self.candidates, &mut self.votes);
         }
         &self.votes
     }
 
     /// Returns the chair that wins an instant run-off; `None` without a candidate or a vote.
     fn run_off(&mut self, view: View, body: BodyId) -> Option<usize> {
-        let ElectionCount { is_excluded, support, preferred, .. } = self;
+        let ElectionCount { candidates, support, preferred, .. } = self;
         let (lot, weight) = (view.tie_breaker(body), view.elector_weights(body));
         support.clear();
-        support.resize(is_excluded.len(), None);
-        view.candidates(body).filter(|(seat, _)| !is_excluded[*seat]).for_each(|(seat, _)| support[seat] = Some(0));
+        support.resize(view.n_chairs(body), None);
+        candidates.iter().for_each(|(seat, _)| support[*seat] = Some(0));
         preferred.clear();
         preferred.resize(view.electors(body).count(), None);
         loop {
             for (elector, choice) in view.electors(body).zip(preferred.iter_mut()) {
                 if choice.is_none_or(|seat| support[seat].is_none()) {
-                    let running = view.candidates(body).filter(|(seat, _)| support[*seat].is_some());
-                    let options = running.map(|(seat, party)| (dislike(view, elector, party), lot(elector, party), seat));
+                    let running = candidates.iter().filter(|(seat, _)| support[*seat].is_some());
+                    let options = running.map(|&(seat, party)| (dislike(view, elector, party), lot(elector, party), seat));
                     let (.., seat) = options.reduce(|best, option| if option < best { option } else { best })?;
                     support[seat] = support[seat].map(|votes| votes + weight(elector));
                     *choice = Some(seat);
                 }
             }
-            let running = || view.candidates(body).filter_map(|(seat, party)| Some((support[seat]?, lot(party, party), seat)));
+            let running = || candidates.iter().filter_map(|&(seat, party)| Some((support[seat]?, lot(party, party), seat)));
             let total: u64 = running().map(|(votes, ..)| votes).sum();
             let ((most, _, leader), (.., last)) = running().max().zip(running().min()).filter(|_| total > 0)?;
             if most > total - most {
@@ -82,16 +86,15 @@ impl ElectionCount {
     }
 }
 
-/// Gives each elector's votes to the candidates whom it prefers, other than those on the excluded chairs.
-fn count_votes(view: View, body: BodyId, votes_each: u32, is_excluded: &[bool], votes: &mut Vec<u64>) {
+/// Gives each elector's votes to the candidates whom it prefers.
+fn count_votes(view: View, body: BodyId, votes_each: u32, candidates: &[Candidate], votes: &mut Vec<u64>) {
     votes.clear();
     votes.resize(view.n_chairs(body), 0);
     let (lot, weight) = (view.tie_breaker(body), view.elector_weights(body));
     for elector in view.electors(body) {
         let mut last = (f64::NEG_INFINITY, 0, 0);
         for _ in 0..votes_each {
-            let running = view.candidates(body).filter(|(seat, _)| is_excluded.get(*seat) != Some(&true));
-            let further = running.map(|(seat, party)| (dislike(view, elector, party), lot(elector, party), seat));
+            let further = candidates.iter().map(|&(seat, party)| (dislike(view, elector, party), lot(elector, party), seat));
             let next = further.filter(|option| *option > last).reduce(|best, option| if option < best { option } else { best });
             let Some(next) = next else { break };
             votes[next.2] += weight(elector);
