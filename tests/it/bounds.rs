@@ -136,7 +136,7 @@ fn each_key_that_makes_a_run_too_long_is_named() {
     refused(
         &check(&["horizon=100 years", "tick=1 hour", "report_every=1 hour"]),
         &expect![[r#"
-            error: expected at most 200000 values at reporting dates, found 876000 dates of 40 metrics
+            error: expected at most 200000 values at reporting dates, found 876000 dates of 42 metrics
              --> command line:1:20
               |
             1 | --set report_every=1 hour

@@ -156,7 +156,8 @@ fn a_run_leaves_a_folder_with_nothing_half_done_in_it() {
         "24 runs of 90 days, seed 7.",
         "How much was stolen?",
         "How often were honest proposals decided wrongly?",
-        "How fast were decisions?",
+        "Who holds power?",
+        "How fast were decisions, and how much was delivered?",
         "To reproduce: folkmoot run small.toml --seed 7 --replicates 24",
     ] {
         assert!(text.contains(part), "`{part}` in\n{text}");
@@ -452,7 +453,7 @@ fn temporary_files(place: &Place, folder: &str) -> Vec<String> {
 fn a_full_disk_loses_no_whole_row_and_leaves_no_half_file() {
     let place = Place::new();
     let whole = place.whole(24);
-    let output = with_little_room(&place, 64);
+    let output = with_little_room(&place, 100);
     expect![[r#"
         error: could not write: File too large (os error 27)
           --> full/runs.partial
@@ -542,9 +543,9 @@ fn a_wrong_key_is_a_wrong_request() {
         "report_evry  = ",
         &expect![[r#"
             error: unknown key `report_evry`
-              --> small.toml:13:1
+              --> small.toml:14:1
                |
-            13 | report_evry  = "7 days"
+            14 | report_evry  = "7 days"
                | ^^^^^^^^^^^
             hint: did you mean `report_every`?
         "#]],
@@ -558,9 +559,9 @@ fn a_share_of_40_is_a_wrong_request() {
         "objections = { weight = 40 }",
         &expect![[r#"
             error: expected a share between 0 and 1, found 40
-               --> small.toml:132:25
+               --> small.toml:133:25
                 |
-            132 | objections = { weight = 40 }              # assumed: one alone cannot stop the work
+            133 | objections = { weight = 40 }              # assumed: one alone cannot stop the work
                 |                         ^^
             hint: shares are fractions; 40 percent is `0.4`
         "#]],
@@ -574,9 +575,9 @@ fn a_body_that_is_not_there_is_a_wrong_request() {
         "consent = { body = \"kernel\" }",
         &expect![[r#"
             error: there is no body `kernel`
-               --> small.toml:120:20
+               --> small.toml:121:20
                 |
-            120 | consent = { body = "kernel" }
+            121 | consent = { body = "kernel" }
                 |                    ^^^^^^^^
             hint: expected `stakeholders`, `core`, `playbooks`, `research` or `gardens`
         "#]],
@@ -625,7 +626,17 @@ fn json_has_the_shape_that_the_help_promises() {
         |value: &Value| value.as_object().map(|object| object.keys().cloned().collect::<Vec<String>>()).unwrap_or_default();
     assert_eq!(
         keys(&object),
-        shape(&["metrics", "model_version", "replicates", "runs_failed", "scenario", "seed", "stages", "stands_out"])
+        shape(&[
+            "metrics",
+            "model_version",
+            "power_balance",
+            "replicates",
+            "runs_failed",
+            "scenario",
+            "seed",
+            "stages",
+            "stands_out"
+        ])
     );
     assert_eq!((&object["seed"], &object["replicates"]), (&"18446744073709551615".into(), &24.into()));
     for column in columns(&place).all() {

@@ -467,9 +467,21 @@ fn every_rule_of_a_scenario_is_told_as_a_game() {
     let place = Place::new();
     place.write("every_rule.toml", EVERY_RULE);
     place.says(&["every_rule.toml"], &expect![[r#"
+        Formal power has no value in these runs.
         every_rule
         Who could turn what?
-        Members and weights are taken from the start of replicate 0, seed 1.
+
+        BALANCE OF POWER
+        Means of 200 runs, seed 1.
+          group (members)  money given  formal power  decisions swung  dependence on a funder
+          funders (3)      -            -             72 %             -
+          workers (2)      -            -             99 %             -
+          makers team (3)  -            -             100 %            -
+        Formal power is what the rules give a group, weighted by the money that takes each route. A group
+        swings a decision that would have gone differently without it. Dependence is the share of planned
+        spending that would be unfunded if the group's largest funder left.
+
+        Below, members and weights are taken from the start of replicate 0, seed 1.
 
         POWER ACROSS ALL STAGES
         A coalition can carry a proposal if the proposal passes even when all other members vote against it

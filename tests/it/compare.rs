@@ -243,7 +243,10 @@ fn the_text_starts_with_a_verdict_and_shows_ten_rows_unless_asked_for_all() {
     assert!(verdict.starts_with("Compared with partnership, board_approval differs significantly in "), "{verdict}");
     let wait = verdict.split("; ").find(|part| part.starts_with(&folkmoot::metrics::name("delay_median_days")));
     assert!(wait.is_some_and(|wait| wait.contains(" days longer (worse)")), "{verdict}");
-    assert!(verdict.contains(": share of all money stolen, ") && verdict.contains(" points lower (better)"), "{verdict}");
+    assert!(
+        verdict.contains(": formal power of the top member, ") && verdict.contains("; share of all money stolen, "),
+        "{verdict}"
+    );
     assert!(rows.len() == 10 && rows.iter().any(|id| id == "drained_share"), "{rows:?}");
 
     let (same_verdict, all) = verdict_and_rows(&[board, "--all"]);

@@ -178,9 +178,7 @@ mod slow {
             let (name, folder) = (&entry.name, folder.path());
             succeed(&format!("folkmoot new {name} && folkmoot run {name}.toml --replicates 4 --plots svg"), folder);
             assert!(succeed(&format!("folkmoot explain {name}.toml"), folder).lines().count() > 10, "{name}");
-            // The goal `money` is measured against pledges.
-            let goal = if entry.text.contains("\npledge") { "money" } else { "harm" };
-            succeed(&format!("folkmoot stress {name}.toml --goal {goal} --runs 100 --no-changes --plots none"), folder);
+            succeed(&format!("folkmoot stress {name}.toml --runs 100 --no-changes --plots none"), folder);
         }
     }
 

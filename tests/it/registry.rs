@@ -248,8 +248,7 @@ fn columns_are_the_metrics_then_each_family_group_by_group() {
     let groups: Vec<String> = scenario.groups.iter().map(|group| format!("satisfaction_{}", group.name)).collect();
     assert_eq!(ids[plain..plain + groups.len()], groups);
     assert!(groups.contains(&"satisfaction_research".to_owned()), "the members of cells are a group");
-    let kinds = &ids[ids.len() - 3..];
-    assert_eq!(kinds, ["decisions_operational", "decisions_allocation", "decisions_strategy"]);
+    assert!(ids.windows(3).any(|kinds| kinds == ["decisions_operational", "decisions_allocation", "decisions_strategy"]));
     assert!(columns.all().all(|column| !column.definition.contains('<')));
 }
 

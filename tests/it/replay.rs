@@ -51,10 +51,8 @@ fn a_run_is_found_by_its_first_digits_and_told_in_words() {
     let row = &rows(&place, "output/what")[4];
     let done = place.folkmoot(&["replay", &row[0][..9]]);
     let text = stdout(&done);
-    let head = format!(
-        "what, run {}: replicate {} of point {}\n  {WINDOW} = {}\n\nHow much was stolen?\n",
-        row[0], row[2], row[1], row[4]
-    );
+    let head =
+        format!("what, run {}: replicate {} of point {}\n  {WINDOW} = {}\n\nWho holds power?\n", row[0], row[2], row[1], row[4]);
     assert!(text.starts_with(&head), "{text}");
     let end = format!(
         "\nThe result matches line 5 of output/what/runs.csv byte for byte.\nTo see its events: folkmoot replay {} --trace\n",

@@ -18,12 +18,12 @@ fn row(place: &Place, folder: &str, metric: &str) -> Vec<Option<f64>> {
 }
 
 #[test]
-fn a_run_begins_with_what_compare_says_of_the_rule() {
+fn a_run_states_what_compare_says_of_the_rule() {
     let place = Place::new();
     let done = place.folkmoot(&["run", "small.toml", "--out", "run"]);
     let text = stdout(&done);
-    let answer = text.split("\n\n").nth(1).expect("a paragraph after the question").replace('\n', " ");
-    assert!(answer.starts_with("Without `review`, ") && answer.contains(" % of all money is stolen; with it, "), "{text}");
+    let answer = text.split("\n\n").nth(2).expect("a paragraph after power and throughput").replace('\n', " ");
+    assert!(answer.contains("Without `review`, ") && answer.contains(" % of all money is stolen; with it, "), "{text}");
     let without = format!("gone:{REVIEW}=none");
     let compared = place.folkmoot(&["compare", "small.toml", "--with", &without, "--json"]);
     let object: Value = serde_json::from_str(&stdout(&compared)).expect("one object");

@@ -32,7 +32,8 @@ pub fn render(report: &CompareReport, all: bool) -> String {
         text += &format!("{failed} runs of {} failed and are not counted.\n", variant.label);
     }
     for (letter, balance) in ('A'..).zip(&report.comparison.balances) {
-        text += &format!("\nPower in {letter}\n{}{}", balance_text::render_headline(balance), balance_text::render_table(balance));
+        text +=
+            &format!("\nPower in {letter}\n{}{}", balance_text::render_headline(balance), balance_text::render_table(balance));
     }
     for pair in &report.comparison.pairs {
         text += &pair_section(report, pair, all);

@@ -25,7 +25,7 @@ pub fn describe_verdict(report: &CompareReport, pair: &Pair) -> String {
     let kind = if report.has_chosen_metrics { "chosen" } else { "headline" };
     let significant = ranked_differences(pair).into_iter().filter(|contrast| is_significant(contrast));
     let (mut main, others): (Vec<_>, Vec<_>) = significant.partition(|contrast| is_verdict_metric(report, contrast));
-    main.sort_by_key(|contrast| lead_rank(report, contrast));
+    main.sort_by_key(|contrast| (lead_rank(report, contrast), report.metric(contrast).better.more().is_none()));
     if main.is_empty() {
         let runs = count(report.replicates as usize, "run", "runs");
         let none = format!("No {kind} metric differs significantly between {a} and {b} in {runs}.");
@@ -49,7 +49,9 @@ pub fn largest_differences<'p>(report: &CompareReport, pair: &'p Pair) -> Vec<&'
     let mut rows = ranked_differences(pair);
     // Without controls, the net loss only repeats the share stolen.
     rows.retain(|contrast| report.metric(contrast).id != NET_LOSS || is_verdict_metric(report, contrast));
-    rows.sort_by_key(|contrast| (lead_rank(report, contrast), !(is_significant(contrast) && is_verdict_metric(report, contrast))));
+    rows.sort_by_key(|contrast| {
+        (lead_rank(report, contrast), !(is_significant(contrast) && is_verdict_metric(report, contrast)))
+    });
     rows.truncate(MAX_ROWS);
     rows
 }

@@ -120,7 +120,8 @@ pub fn describe_rule_effect(rules: &[String], differences: &[(String, Paired)], 
     sentences.extend(shift.map(|power| describe_shares((&rule, it), POWER_WORDING, &power)));
     sentences.extend(value.filter(is_significant).map(|value| describe_value(&rule, &value)));
     sentences.extend(harm.map(|(_, what, paired)| describe_shares((&rule, it), what, &paired)));
-    let mut insignificant = Vec::from_iter(value.filter(|value| !is_significant(value)).map(|_| "the value delivered".to_owned()));
+    let mut insignificant =
+        Vec::from_iter(value.filter(|value| !is_significant(value)).map(|_| "the value delivered".to_owned()));
     for ((called, factor, [less, more]), paired) in &besides {
         match significance(paired) {
             Significance::Significant => {
@@ -168,8 +169,13 @@ fn side_effect_differences(
 
 /// States the change in the value delivered: in percent if both values are positive.
 fn describe_value(rule: &str, value: &Paired) -> String {
-    let size = (value.a > 0.0 && value.b > 0.0).then(|| format!("{} % ", format_effect_size(100.0 * value.difference.abs() / value.a)));
-    format!("With {rule}, {}{} value is delivered.", size.unwrap_or_default(), if value.difference < 0.0 { "less" } else { "more" })
+    let size =
+        (value.a > 0.0 && value.b > 0.0).then(|| format!("{} % ", format_effect_size(100.0 * value.difference.abs() / value.a)));
+    format!(
+        "With {rule}, {}{} value is delivered.",
+        size.unwrap_or_default(),
+        if value.difference < 0.0 { "less" } else { "more" }
+    )
 }
 
 /// States a share without the rule and with it, each in its wording.

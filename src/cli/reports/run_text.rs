@@ -72,7 +72,10 @@ fn describe_throughput(findings: &[Finding]) -> String {
     let [Some(rate), Some(median), Some(long)] = means else { return String::new() };
     let [rate, median, long] = [rate, median, long].map(|number| trimmed(number, usize::from(number < 9.95)));
     let days = |number: &str| format!("{number} {}", if number == "1" { "day" } else { "days" });
-    wrapped(&format!("Decisions a month: {rate}. Half are taken within {}, nine in ten within {}.", days(&median), days(&long)), "")
+    wrapped(
+        &format!("Decisions a month: {rate}. Half are taken within {}, nine in ten within {}.", days(&median), days(&long)),
+        "",
+    )
 }
 
 /// Why an organisation may look safe and quick that only does nothing, or drained when little was taken.

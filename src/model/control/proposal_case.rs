@@ -122,7 +122,8 @@ impl<'w> ProposalCase<'w> {
 
     /// The stages in which a body is asked if nothing is escalated and no optional stage is taken.
     pub fn regular_stages(&self) -> impl Iterator<Item = StageId> {
-        let applies = |stage: &Stage| stage.optional.is_none() && !stage.guard.only_escalated && stage.guard.holds(self.cost_band.cost());
+        let applies =
+            |stage: &Stage| stage.optional.is_none() && !stage.guard.only_escalated && stage.guard.holds(self.cost_band.cost());
         self.all_stages().filter(move |id| applies(&self.route[id.idx()]) && self.deciding_body(*id).is_some())
     }
 

@@ -168,7 +168,7 @@ impl PowerBalance {
     /// States in one sentence who holds most formal power.
     pub fn headline(&self) -> String {
         let Some((group, top)) = self.strongest().zip(self.top_member) else {
-            return "Formal power has no value in these runs.".to_owned();
+            return "Formal power has no value: no proposal can pass, or it was not measured.".to_owned();
         };
         let share = whole_percent(group.formal_power.unwrap_or_default());
         let s = if is_plural(&group.name) { "" } else { "s" };

@@ -114,6 +114,16 @@ impl PowerReport {
     fn at_the_start(scenario: &Scenario) -> Self {
         let (whole_way, stages) = (routes::power_of_all_routes(scenario), stages::of(scenario));
         let (seed, dismissal) = (scenario.seed.to_string(), crate::story::control::dismissal_without_motion(scenario));
-        PowerReport { scenario: scenario.name.clone(), seed, replicate: 0, whole_way, stages, dismissal, changes: Vec::new(), power_balance: None, replicates: 0 }
+        PowerReport {
+            scenario: scenario.name.clone(),
+            seed,
+            replicate: 0,
+            whole_way,
+            stages,
+            dismissal,
+            changes: Vec::new(),
+            power_balance: None,
+            replicates: 0,
+        }
     }
 }

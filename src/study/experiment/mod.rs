@@ -26,6 +26,6 @@ mod worker_cache;
 
 pub use counterfactual::{BESIDE, counterfactual};
 pub use execution::{Conclusion, How, Progress, RunRequest};
+pub use power_balance::measure_power;
 pub use recovery::{Recovery, RecoveryStatus};
 pub use runner::{RunResults, conduct};
-pub use power_balance::measure_power;

@@ -10,7 +10,12 @@ use std::sync::atomic::AtomicBool;
 ///
 /// # Errors
 /// When there is not enough memory, or no thread can be started.
-pub fn measure_power(scenario: &Scenario, replicates: u64, threads: usize, stop: &AtomicBool) -> Result<Option<PowerBalance>, Error> {
+pub fn measure_power(
+    scenario: &Scenario,
+    replicates: u64,
+    threads: usize,
+    stop: &AtomicBool,
+) -> Result<Option<PowerBalance>, Error> {
     let samples = Evaluator { metrics: &PowerBalance::ids(scenario), threads, stop }.run(vec![scenario], 0..replicates, || {});
     Ok(unless_interrupted(samples)?.map(|samples| balance_of(scenario, &samples[0])))
 }

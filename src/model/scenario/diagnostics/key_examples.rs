@@ -192,7 +192,7 @@ pledge    = 1_000
 
 [bodies.board]
 kind  = "stakeholder_group"
-meets = { every = "30 days" }
+meets = { every = "30 days", quorum = "50%" }
 elected = { by = "makers", seats = 3, term = "1 year" }
 
 [cells.makers]

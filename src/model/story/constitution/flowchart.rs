@@ -113,7 +113,8 @@ impl TextRenderer<'_> {
         let enough = enough.map_or_else(String::new, |enough| format!("; it is blocked {enough}"));
         let limit = stage.lapses_after.map_or_else(String::new, |limit| format!("; it lapses after {}", self.fmt_time(limit)));
         let end = if stage.on_pass == Next::Reject { "; then it is rejected" } else { "" };
-        let choice = if stage.optional.is_some() { "optional: " } else { "" };
+        let unless_urgent = if stage.is_skipped_if_urgent { "unless urgent: " } else { "" };
+        let choice = if stage.optional.is_some() { "optional: " } else { unless_urgent };
         capital(&format!("{choice}{told}{enough}{}{limit}{end}.", unequal_weight_note(self.scenario, stage)))
     }
 
@@ -158,7 +159,9 @@ fn trace_stage_exits(route: &Route, tops: &[Money]) -> Vec<ExitsByEnding> {
     for (range, &cost) in tops.iter().enumerate() {
         let (mut open, mut seen) = (vec![(0, Ending::Pass, route::begin(route, cost))], vec![false; route.len()]);
         while let Some((from, ending, step)) = open.pop() {
-            open.extend(route::bypass(route, step, cost).map(|other_way| (from, ending, other_way)));
+            let may_skip =
+                matches!(step, Step::Enter(id) if route[id.idx()].optional.is_some() || route[id.idx()].is_skipped_if_urgent);
+            open.extend(route::skip(route, step, cost).filter(|_| may_skip).map(|other_way| (from, ending, other_way)));
             let to = match step {
                 Step::Enter(id) | Step::Escalate(id) | Step::Revise(id, _) => {
                     if !std::mem::replace(&mut seen[id.idx()], true) {

@@ -88,7 +88,9 @@ impl TextRenderer<'_> {
         let n = body.members(&scenario.groups);
         let is_own_group = matches!(body.groups[..], [only] if scenario.people(only.idx()) == name);
         let seats = match (is_own_group || n == 0, is_plural(&name)) {
-            _ if body.elected.is_some() || !body.eligibility.among.is_empty() => format!("the seats of the {name} are open to {}", list(&groups)),
+            _ if body.elected.is_some() || !body.eligibility.among.is_empty() => {
+                format!("the seats of the {name} are open to {}", list(&groups))
+            }
             (true, true) if n == 0 && scenario.evolves() => format!("the {name} form a body"),
             (true, true) => format!("{} form a body", sized_body(&name, n)),
             (true, false) if n == 1 && !name.ends_with("team") => format!("the {name} is an office of one person"),

@@ -180,7 +180,8 @@ pub(super) fn run_and_compare<W: FnMut(u64) -> Option<Heat>>(
 }
 
 fn summarise(scenario: &Scenario, sample: &Sample) -> BTreeMap<String, Summary> {
-    let summary = |column: &Column| Some((column.id.clone(), Summary::of(&sample.values(&column.id), column.unit.kind(), LEVEL)?));
+    let summary =
+        |column: &Column| Some((column.id.clone(), Summary::of(&sample.values(&column.id), column.unit.kind(), LEVEL)?));
     Columns::of(scenario).all().filter(|column| sample.metrics.contains(&column.id)).filter_map(summary).collect()
 }
 

@@ -91,9 +91,9 @@ fn title(points: &[Point]) -> String {
         _ if points.len() < 2 => "Power balance against value delivered".to_owned(),
         (Some(value), Some(power)) if value == power => format!("{value} delivers the most value and has the best power balance"),
         (Some(value), Some(power)) => format!("{value} delivers the most value; {power} has the best power balance"),
-        (Some(value), None) => format!("{value} delivers the most value; no rule set clearly has the best power balance"),
-        (None, Some(power)) => format!("{power} has the best power balance; no rule set clearly delivers the most value"),
-        (None, None) => "No rule set clearly delivers the most value or has the best power balance".to_owned(),
+        (Some(value), None) => format!("{value} delivers the most value; several are close in power balance"),
+        (None, Some(power)) => format!("{power} has the best power balance; several are close in value delivered"),
+        (None, None) => "The best rule sets are close in both power balance and value delivered".to_owned(),
     }
 }
 
