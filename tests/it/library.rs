@@ -195,4 +195,14 @@ mod slow {
             assert_point_equals_run(&folder.join("swept"), &folder.join(name));
         }
     }
+
+    #[cfg(feature = "plots")]
+    #[test]
+    #[ignore = "slow: `.ci/run full` runs it"]
+    fn the_manual_shows_the_plot_of_the_comparison() {
+        let folder = tempfile::tempdir().unwrap();
+        succeed("folkmoot new governance_models && folkmoot sweep governance_models.toml --plots svg --out swept", folder.path());
+        let drawn = std::fs::read_to_string(folder.path().join("swept/plots/front.svg")).unwrap();
+        expect_test::expect_file!["../../output/readme/governance_models.svg"].assert_eq(&drawn);
+    }
 }

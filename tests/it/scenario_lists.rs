@@ -21,17 +21,17 @@ fn scenario(top: &str, group: &str, members: &str) -> String {
 /// A place with two scenarios that have different groups. One has a title, and the other a table of members.
 fn place() -> Place {
     let place = Place::new().with_plots("none");
-    fs::create_dir(place.path("in")).unwrap();
+    fs::create_dir(place.path("in")).expect("the file is there");
     let club = scenario("title = \"The \\\"club\\\", '''as is'''\"\nhorizon = \"30 days\"\nseed = 7", "members", "count = 5");
     let firm = scenario("horizon = \"30 days\"\nseed = 7", "owners", "table = \"owners.csv\"");
     for (name, text) in [("club.toml", club.as_str()), ("firm.toml", &firm), ("owners.csv", "name\nA\nB\nC\n")] {
-        fs::write(place.path("in").join(name), text).unwrap();
+        fs::write(place.path("in").join(name), text).expect("the file is there");
     }
     place
 }
 
 fn write_experiment(place: &Place, rest: &str) {
-    fs::write(place.path("e.toml"), format!("schema = 1\nquestion = \"?\"\nreplicates = 3\n{rest}")).unwrap();
+    fs::write(place.path("e.toml"), format!("schema = 1\nquestion = \"?\"\nreplicates = 3\n{rest}")).expect("the file is there");
 }
 
 fn plan(place: &Place, rest: &str) -> Result<Plan, String> {
