@@ -1,12 +1,11 @@
 //! The two tables and the plots of `compare --out`.
 
-use super::verdict::{format_difference, is_significant};
+use super::verdict::{format_difference, is_significant, is_verdict_metric, lead_rank};
 use crate::cli::Output;
 use crate::cli::number_format::{difference_suffix, header_row};
 use crate::experiment::compare::{Change, Contrast, Pair, contrasts};
 use crate::export::{Chart, Effect, Picture, RuleSetSummary};
 use crate::folder::{csv_table, stems};
-use crate::metrics::WAIT_OF_KIND;
 use crate::report::CompareReport;
 use crate::story::outcome_word;
 
@@ -40,34 +39,23 @@ fn rule_set_plots<'t>(report: &CompareReport, command: &'t str) -> Vec<(&'static
 /// The most differences that fit in a plot.
 const MAX_PLOTTED_DIFFERENCES: usize = 30;
 
-/// The metrics that the title of a plot may name, by priority.
-const HEADLINE_METRICS: [&str; 4] = ["money_diverted", "delay_median_days", "good_blocked_share", "survived"];
-
-/// States the first two of [`HEADLINE_METRICS`] that differ significantly.
-fn headline_differences(report: &CompareReport, pair: &Pair) -> String {
-    let of = |id: &&str| {
-        let column = |contrast: &&Contrast| report.metric(contrast).id == **id;
-        let contrast = pair.contrasts.iter().find(column).filter(|contrast| is_significant(contrast))?;
-        let metric = report.metric(contrast);
-        let difference = format_difference(report, contrast);
-        let difference = difference.split(" (").next().unwrap_or_default();
-        Some(format!("{} {difference}{}", crate::metrics::name(id), difference_suffix(metric.unit)))
+/// Quotes two of the plotted headline metrics that differ significantly: the first, and the first that goes the other way or
+/// else the next.
+fn headline_differences(report: &CompareReport, rows: &[(&Contrast, Effect)]) -> String {
+    let is_quotable = |(contrast, effect): &&(&Contrast, Effect)| effect.sure && is_verdict_metric(report, contrast);
+    let mut quotable: Vec<&(&Contrast, Effect)> = rows.iter().filter(is_quotable).collect();
+    let Some(((_, first), others)) = quotable.split_first_mut().map(|(first, others)| (*first, others)) else {
+        return "no headline metric differs significantly".to_owned();
     };
-    // Waits by kind of decision replace the wait over all kinds.
-    let ids = report.comparison.standings.iter().map(|standing| standing.metric.id.as_str());
-    let waits: Vec<&str> = ids.filter(|id| id.starts_with(WAIT_OF_KIND)).collect();
-    let ids = HEADLINE_METRICS
-        .map(|id| if WAIT_OF_KIND.starts_with(id) && !waits.is_empty() { waits.clone() } else { vec![id] })
-        .concat();
-    let has_controls = !crate::metrics::control_metrics(report.variants.iter().map(|variant| &variant.scenario)).is_empty();
-    let ids = Vec::from_iter(
-        ids.into_iter().map(|id| if has_controls && id == "money_diverted" { crate::metrics::NET_LOSS } else { id }),
-    );
-    let found: Vec<String> = ids.iter().filter_map(of).take(2).collect();
-    if found.is_empty() { "money, time and good work are not told apart".to_owned() } else { found.join(", ") }
+    others.sort_by_key(|(_, effect)| effect.better.is_none() || effect.better == first.better);
+    let quote = |(contrast, effect): &&(&Contrast, Effect)| {
+        let difference = effect.words.split(" (").next().unwrap_or_default();
+        format!("{} {difference}{}", effect.name, difference_suffix(report.metric(contrast).unit))
+    };
+    Vec::from_iter(quotable.iter().take(2).map(quote)).join(", ")
 }
 
-/// What the picture of a pair is drawn from: the metrics that differ in any run.
+/// What the picture of a pair is drawn from: the metrics that differ in any run, the headline metrics first.
 fn contrast_plot<'t>(report: &'t CompareReport, pair: &Pair, command: &'t str) -> Picture<'t> {
     let [a, b] = pair.of.map(|which| report.variants[which].title());
     let effect = |contrast: &Contrast| {
@@ -85,16 +73,27 @@ fn contrast_plot<'t>(report: &'t CompareReport, pair: &Pair, command: &'t str) -
             sure: is_significant(contrast),
         })
     };
-    let mut rows: Vec<Effect> = pair.contrasts.iter().filter_map(effect).collect();
+    let mut rows = Vec::from_iter(pair.contrasts.iter().filter_map(|contrast| Some((contrast, effect(contrast)?))));
     let size = |effect: &Effect| effect.difference.abs() / effect.spread;
-    rows.sort_by(|one, other| size(other).total_cmp(&size(one)));
+    let rank = |contrast: &Contrast| (lead_rank(report, contrast), !is_verdict_metric(report, contrast));
+    rows.sort_by(|one, other| rank(one.0).cmp(&rank(other.0)).then(size(&other.1).total_cmp(&size(&one.1))));
     let left_out = rows.len().saturating_sub(MAX_PLOTTED_DIFFERENCES);
-    let left_out = if left_out > 0 { format!(" {left_out} smaller differences stand in {CONTRASTS}.") } else { String::new() };
+    let left_out = if left_out > 0 {
+        format!(" Headline metrics come first, then the largest differences; {CONTRASTS} has {left_out} more.")
+    } else {
+        String::new()
+    };
     rows.truncate(MAX_PLOTTED_DIFFERENCES);
-    let title = format!("From \u{2018}{a}\u{2019} to \u{2018}{b}\u{2019}: {}", headline_differences(report, pair));
+    let title = format!("From \u{2018}{a}\u{2019} to \u{2018}{b}\u{2019}: {}", headline_differences(report, &rows));
     let runs = format!("{} runs of each under the same dice, seed {}", report.replicates, report.variants[0].scenario.seed);
     let note = format!("{runs}; {} of {} proposals had another fate.{left_out}", pair.changes.changed, pair.changes.matched);
-    Picture { title, question: String::new(), note, command, drawn: Chart::Effects(rows) }
+    Picture {
+        title,
+        question: String::new(),
+        note,
+        command,
+        drawn: Chart::Effects(rows.into_iter().map(|(_, effect)| effect).collect()),
+    }
 }
 
 const CHANGE_COLUMNS: &str = "a,b,from,to,n,harmful,parted_a,parted_b,replicate,proposal,told_a,told_b";

@@ -76,7 +76,7 @@ pub fn is_significant(contrast: &Contrast) -> bool {
 }
 
 /// Whether the verdict is about this metric.
-fn is_verdict_metric(report: &CompareReport, contrast: &Contrast) -> bool {
+pub fn is_verdict_metric(report: &CompareReport, contrast: &Contrast) -> bool {
     let metric = report.metric(contrast);
     let controls = control_metrics(report.variants.iter().map(|variant| &variant.scenario));
     let is_superseded = metric.id == GROSS_LOSS && controls.contains(&NET_LOSS);
@@ -86,7 +86,7 @@ fn is_verdict_metric(report: &CompareReport, contrast: &Contrast) -> bool {
 }
 
 /// Returns the place of a metric among those that come first; the others follow.
-fn lead_rank(report: &CompareReport, contrast: &Contrast) -> usize {
+pub fn lead_rank(report: &CompareReport, contrast: &Contrast) -> usize {
     let leading = LEADING.iter().position(|id| *id == report.metric(contrast).id);
     leading.unwrap_or(LEADING.len() + usize::from(!is_loss(report, contrast)))
 }

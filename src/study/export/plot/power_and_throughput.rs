@@ -152,7 +152,11 @@ fn label_lines(points: &[Point]) -> Vec<Vec<(String, Font)>> {
     let lines = |(point, name): (&Point, String)| {
         let wait = point.set.mean(RuleSetSummary::WAIT).map(days);
         let group = point.set.power.strongest().and_then(|group| {
-            Some(format!("{} {}", shortened(&[&group.name], MAX_NAME_WIDTHS[1], NOTE)[0], percent(group.formal_power?)))
+            Some(format!(
+                "top group: {} {}",
+                shortened(&[&group.name], MAX_NAME_WIDTHS[1], NOTE)[0],
+                percent(group.formal_power?)
+            ))
         });
         let facts = wait.into_iter().chain(group).reduce(|wait, group| format!("{wait}; {group}"));
         [(name, STRONG)].into_iter().chain(facts.map(|facts| (facts, NOTE))).collect()
