@@ -16,6 +16,7 @@ archetype = "strategic_partner"
 count = 1
 seats = ["members"]
 pledge = 90_000
+turnout = "100%"
 [people.members]
 archetype = "strategic_partner"
 count = 4
@@ -96,12 +97,14 @@ fn the_recommendation_follows_the_priority_and_the_page_names_the_order_that_cha
 }
 
 #[test]
-fn other_assumptions_are_judged_by_the_same_priority() {
+fn other_assumptions_are_judged_by_the_same_priority_and_one_that_removes_a_lead_is_named() {
     let (json, _) = report(&[&PATRON, &["--trials", "20", "--priority", "speed"]]);
     let steps = items(&json["results"]["asked"]).iter().flat_map(|asked| items(&asked["steps"]));
     let winners: Vec<_> = steps.map(|step| (&step["best"], text(&step["decided_by"]))).collect();
     assert!(winners.len() > 20 && winners.iter().all(|(best, row)| **best == 1 && row.starts_with("delay_")), "{winners:?}");
     assert_eq!(json["sensitivity"]["reversals"], json!([]));
+    let sure = text(&json["page"]["sure"]);
+    assert!(sure.contains("none changed the choice. If ") && sure.contains(", both deliver about the same"), "{sure}");
 }
 
 #[test]
@@ -132,8 +135,8 @@ fn a_significant_difference_that_is_too_small_to_count_gets_no_tick() {
     let (json, page) = report(&[&["--with", "Longer:decisions.operational.route.vote.vote.period=\"17 days\""], &QUICK]);
     let row = |id: &str| items(&json["rows"]).iter().find(|row| row["id"] == id).expect("a row");
     let cells = |id: &str| Vec::from_iter(items(&row(id)["values"]).iter().map(|it| (text(&it["text"]), it["tick"] == true)));
-    assert_eq!(cells("delay_median_censored_days"), [("14 days", true), ("17 days", false)]);
-    assert_eq!(cells("delay_p90_censored_days"), [("14 days", false), ("17 days", false)], "long waits count from a week");
+    assert_eq!(cells("delay_median_days"), [("14 days", true), ("17 days", false)]);
+    assert_eq!(cells("delay_p90_days"), [("14 days", false), ("17 days", false)], "long waits count from a week");
     assert!(!between(&page, "Long wait", "</tr>").contains(TICK));
 }
 
@@ -149,7 +152,10 @@ fn an_attack_is_presented_as_a_test_and_honest_removes_every_word_of_it() {
     let plan = r#"[{ self_deal = { share_of_pool = "5%", diverted = "50%", every = "30 days" } }]"#;
     let attack = format!(r#"adversary={{ insiders = {{ group = "members", seats = 2 }}, plan = {plan} }}"#);
     let (_, page) = written(&[&PATRON, &QUICK, &["--set", &attack]]);
-    assert!(page.contains("we suppose that two of the members are dishonest") && page.contains("Money lost in the attack test"));
+    assert!(
+        page.contains("we suppose that two of the members are dishonest and overcharge every month")
+            && page.contains("Money lost in the attack test")
+    );
     assert!(between(&page, "<h1>", "</h1>").contains("shares power"));
     let (_, page) = written(&[&PATRON, &QUICK, &["--set", &attack, "--honest"]]);
     let page = between(&page, "<main>", "<footer");
@@ -175,11 +181,47 @@ fn a_few_trials_are_too_few_to_tell() {
 }
 
 #[test]
-fn a_quorum_that_stops_good_work_loses_on_delivery() {
-    let all = "All must vote:decisions.operational.route.vote.vote.quorum.participation=\"100%\"";
-    let (json, _) = report(&[&["--with", all, "--priority", "delivery"], &QUICK]);
+fn a_rule_set_that_decides_nothing_is_out_and_gets_no_tick_for_its_few_errors() {
+    let stalled = [
+        ["--set", "decisions.operational.route.vote.vote.weight=\"contribution\""],
+        ["--with", "Stalled:decisions.operational.route.vote.vote.weight=\"per_seat\""],
+        ["--with", "Stalled:decisions.operational.route.vote.vote.period=\"110 days\""],
+    ];
+    let (json, page) = report(&[&stalled.concat(), &QUICK]);
+    let ticks = |id: &str| {
+        let row = items(&json["rows"]).iter().find(|row| row["id"] == id).expect("a row");
+        Vec::from_iter(items(&row["values"]).iter().map(|value| value["tick"] == true))
+    };
+    assert_eq!(ticks("formal_power_top"), [false, true], "it would win on power");
     assert_eq!(json["recommendation"]["rule_set"], "Equal votes");
-    assert_eq!(json["recommendation"]["priority"], "delivery");
+    assert_eq!(json["recommendation"]["unworkable"], json!(["Stalled"]));
+    assert!(page.contains("‘Stalled’ is out: it "));
+    assert_eq!(ticks("open_at_horizon_share"), [true, false]);
+    assert!(["good_blocked_share", "harm_passed_share_honest", "funder_dependence"].iter().all(|id| !ticks(id)[1]));
+}
+
+#[test]
+fn the_flagship_names_the_veto_and_the_funders_and_agrees_with_compare() {
+    let folder = tempfile::tempdir().expect("there is room");
+    let files = ["funder_control", "partnership"].map(|name| format!("{}/scenarios/{name}.toml", env!("CARGO_MANIFEST_DIR")));
+    let json = |verb: &str, args: &[&str]| {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_folkmoot"));
+        command.current_dir(&folder).arg(verb).args(&files).args(args).arg("--json").env("FOLKMOOT_BROWSER", "none");
+        serde_json::from_slice::<Value>(&command.output().expect("the program starts").stdout).expect("it prints JSON")
+    };
+    let (brief, compared) = (json("brief", &["--quick", "--trials", "4"]), json("compare", &["--replicates", "4"]));
+    let mean = |id: &str, side: &str| compared["pairs"][0]["metrics"][id][side].as_f64().expect("a mean");
+    for id in ["delay_median_days", "delay_p90_days", "team_autonomy_share"] {
+        let row = items(&brief["rows"]).iter().find(|row| row["id"] == id).expect("a row");
+        for (value, side) in items(&row["values"]).iter().zip(["a", "b"]) {
+            assert!((value["value"].as_f64().expect("a mean") - mean(id, side)).abs() < 1e-9, "{id}");
+        }
+    }
+    assert!(mean("team_autonomy_share", "b") < mean("local_share", "b") - 0.05, "dishonest requests are no autonomy");
+    let page = brief["page"].to_string();
+    for words in ["but any one of the core team can stop most spending", "Community", "Three other teams"] {
+        assert!(page.contains(words), "{words}");
+    }
 }
 
 #[test]

@@ -17,8 +17,8 @@ const N_COST_QUANTILES: u32 = 200;
 /// The proposals of one source that take the same stages.
 #[derive(Clone, Debug)]
 pub(crate) struct Flow {
-    source: SourceId,
-    band: CostBand,
+    pub(super) source: SourceId,
+    pub(super) band: CostBand,
     /// The first that any flow has is its weight: money a day, proposals a day, and the share of its source.
     sizes: [f64; 3],
 }
@@ -63,6 +63,11 @@ pub(crate) fn flows(rules: &Scenario, hostile: Option<SourceId>) -> Vec<Flow> {
 }
 
 impl Flow {
+    /// Returns the money asked for each day; 0 while nobody can propose.
+    pub(super) fn money(&self, world: &World) -> f64 {
+        self.proposers(world).next().map_or(0.0, |_| self.sizes[0])
+    }
+
     /// Returns the members who may propose now; none if nobody is there to do the work.
     fn proposers<'w>(&self, world: &'w World) -> impl Iterator<Item = PartyId> + 'w {
         let source = &world.rules().sources[self.source.idx()];

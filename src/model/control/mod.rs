@@ -13,6 +13,9 @@
 
 pub(crate) mod formal_power;
 mod proposal_case;
+mod vetoes;
+
+pub use vetoes::veto_holders;
 
 use crate::engine::Simulation;
 use crate::scenario::{Pays, Scenario, SpendingControl};

@@ -58,6 +58,15 @@ pub const METRICS: &[Metric] = &[
         }),
         ..DEFAULTS
     },
+    Metric {
+        id: "team_autonomy_share",
+        name: "decisions that teams take alone",
+        better: Better::Up,
+        definition: "Share of the cells' own honest proposals that were decided in which only that cell had a say.",
+        source: "guides: subsidiarity",
+        value: Value::OfRun(|r| share_of(f64::from(r.n_cell_decisions_alone), f64::from(r.n_cell_decisions))),
+        ..DEFAULTS
+    },
 ];
 
 /// The measures by group; dependence is `dependency_<group>`.
@@ -168,7 +177,7 @@ impl PowerBalance {
     /// States in one sentence who holds most formal power.
     pub fn headline(&self) -> String {
         let Some((group, top)) = self.strongest().zip(self.top_member) else {
-            return "Formal power has no value: no proposal can pass, or it was not measured.".to_owned();
+            return "Formal power has no value: no proposal could pass in any run.".to_owned();
         };
         let share = whole_percent(group.formal_power.unwrap_or_default());
         let s = if is_plural(&group.name) { "" } else { "s" };

@@ -30,6 +30,9 @@ pub struct Record<'s> {
     completed_rows: Vec<u32>,
     /// Decisions after the warm-up, by kind.
     pub n_decisions_of: Vec<u32>,
+    /// Decisions after the warm-up on the cells' own honest proposals, and those in which only that cell had a say.
+    pub(super) n_cell_decisions: u32,
+    pub(super) n_cell_decisions_alone: u32,
     /// Automatic refusals after the warm-up. They are no decisions.
     n_automatic_rejections: u32,
     /// Whether locked stages stop some proposals now, and whether they stop all.
@@ -91,6 +94,8 @@ impl<'s> Record<'s> {
             max_route_ticks_by_kind: (0..scenario.kinds.len()).map(longest_route).collect(),
             histories: Vec::new(),
             decided_rows: Vec::new(),
+            n_cell_decisions: 0,
+            n_cell_decisions_alone: 0,
             completed_rows: Vec::new(),
             n_decisions_of: vec![0; scenario.kinds.len()],
             n_automatic_rejections: 0,
@@ -211,6 +216,11 @@ impl<'s> Record<'s> {
                 if now >= self.warm_up {
                     self.n_decisions_of[history.kind.idx()] += 1;
                     self.decided_rows.push(proposal.0);
+                    let source = &self.scenario.sources[world.proposals().source()[proposal.idx()].idx()];
+                    if source.cell().is_some() && source.own_body == source.body && !history.adversary && !history.is_motion {
+                        self.n_cell_decisions += 1;
+                        self.n_cell_decisions_alone += u32::from(history.local);
+                    }
                 }
                 self.record_purchase(world, proposal, now);
             }

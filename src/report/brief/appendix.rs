@@ -20,7 +20,7 @@ fn criterion_labels(row: Row) -> [&'static str; 3] {
         Row::Failed => ["organisations that fail", "survived", "% of trials"],
         Row::Power => ["formal power of the top member", row.id(), "%"],
         Row::Blockers => ["groups that can block all work", row.id(), "count"],
-        Row::Autonomy => ["decisions taken locally", row.id(), "% of decisions"],
+        Row::Autonomy => ["decisions that teams take alone", row.id(), "% of decisions"],
         Row::Dependence => ["dependence on a funder", row.id(), "% of planned spending"],
         Row::Value => ["value delivered", row.id(), "merit per 30 days"],
         Row::Left => ["funders who left", row.id(), "% of funders"],
@@ -79,7 +79,7 @@ fn means_table(context: &Context) -> Appendix {
         [format!("{name}: {metric}, {unit}")].into_iter().chain(cells).collect()
     };
     Appendix {
-        title: format!("Means over {} trials, of waits the middle trial; in brackets 95 % intervals", trials.n()),
+        title: format!("Means over {} trials; in brackets 95 % intervals", trials.n()),
         head: ["what is compared".to_owned()].into_iter().chain(context.names.to_vec()).collect(),
         rows: listed_rows(context).map(line).collect(),
     }

@@ -52,7 +52,13 @@ pub fn cells(context: &Context, row: Row) -> Vec<Cell> {
             bar: on_scale(value.map_or(0.0, |value| if row == Row::Blockers { value.round() } else { value })).min(1.0),
             range: range(set).map(|(low, high)| (on_scale(low), on_scale(high))),
             tick: ticks[set],
-            note: if row == Row::Power { power::describe_strongest(context, set) } else { String::new() },
+            note: match row {
+                Row::Power => power::describe_strongest(context, set),
+                Row::Blockers if value.is_some_and(|n_groups| n_groups < 0.5) => power::describe_veto(&context.scenarios[set]),
+                Row::Blockers => power::name_blockers(context, set).unwrap_or_default(),
+                Row::Value => criteria::describe_harm(context, set),
+                _ => String::new(),
+            },
         }
     };
     context.sets().map(cell).collect()

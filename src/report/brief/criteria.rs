@@ -1,7 +1,7 @@
 //! How the brief presents each criterion: whether it has a row, its label, values and ticks, and the words for a lead or a lag.
 
 use super::context::Context;
-use super::numbers::{duration_words, format_wait};
+use super::numbers::format_wait;
 use crate::experiment::brief::Row;
 use crate::export::brief::Tick;
 use crate::story::words::count;
@@ -36,8 +36,14 @@ pub fn label(context: &Context, row: Row) -> (&'static str, String) {
         Row::Power => ("Top member\u{2019}s formal power", "share of say that the rules give"),
         Row::Blockers => ("Groups that can block all work", ""),
         Row::Autonomy => ("Decisions that teams take alone", ""),
+        Row::Dependence if context.has_attack() => {
+            ("Dependence on the largest funder", "plans unfunded if it leaves; rises as theft drains the reserves")
+        }
         Row::Dependence => ("Dependence on the largest funder", "plans unfunded if it leaves"),
-        Row::Value => ("Value delivered", value_scale(context).1),
+        Row::Value => {
+            let scale = value_base(context).map(|(set, _)| format!("useful work completed; {} = 100", context.name(set)));
+            return ("Value delivered", scale.unwrap_or_else(|| "monthly score; below 0 is harm".to_owned()));
+        }
         Row::Open => ("Requests left undecided", ""),
         Row::Unpaid => ("Approved requests left unfunded", ""),
         Row::Stopped => ("Good requests rejected", ""),
@@ -57,14 +63,19 @@ pub fn label(context: &Context, row: Row) -> (&'static str, String) {
     (label, unit.to_owned())
 }
 
-/// Returns the value delivered that is shown as 100, if any is clearly positive, and the words for that scale.
-fn value_scale(context: &Context) -> (Option<f64>, &'static str) {
-    let values = || context.sets().filter_map(|set| context.trials.typical(set, Row::Value));
-    match values().reduce(f64::min).zip(values().reduce(f64::max)) {
-        Some((least, most)) if has_ratio(least, most) => (Some(least), "lowest = 100"),
-        Some((least, most)) if least >= 0.0 && most > 0.0 => (Some(most), "highest = 100"),
-        Some((least, most)) if most > 0.0 && -least <= MAX_VALUE_RATIO * most => (Some(most), "highest = 100; below 0 is harm"),
-        _ => (None, "monthly score; below 0 is harm"),
+/// Returns the rule set whose value delivered is shown as 100, and that value; `None` if none is clearly positive.
+fn value_base(context: &Context) -> Option<(usize, f64)> {
+    let values = || context.sets().filter_map(|set| Some((set, context.trials.typical(set, Row::Value)?)));
+    let (least, most) = (values().min_by(|a, b| a.1.total_cmp(&b.1))?, values().max_by(|a, b| a.1.total_cmp(&b.1))?);
+    if has_ratio(least.1, most.1) { Some(least) } else { (most.1 > 0.0 && -least.1 <= MAX_VALUE_RATIO * most.1).then_some(most) }
+}
+
+/// Explains a value delivered that is shown as `none` because it is negative; empty for any other.
+pub fn describe_harm(context: &Context, set: usize) -> String {
+    match context.trials.typical(set, Row::Value).zip(value_base(context)) {
+        Some((value, (_, base))) if value < -base / MAX_VALUE_RATIO => "harm outweighs the good work".to_owned(),
+        Some((value, _)) if value < 0.0 => "harm cancels the good work".to_owned(),
+        _ => String::new(),
     }
 }
 
@@ -77,21 +88,24 @@ pub fn format_value(context: &Context, row: Row, value: f64, half_width: f64) ->
     match row {
         Row::Taken => context.money(value, half_width),
         Row::Wait | Row::Long => format_wait(value),
-        Row::Value => {
-            value_scale(context).0.map_or_else(|| format::significant(value), |base| format::fixed(100.0 * value / base, 0))
-        }
+        Row::Value => match value_base(context) {
+            Some(_) if value <= 0.0 => "none".to_owned(),
+            Some((_, base)) => format::fixed(100.0 * value / base, 0),
+            None => format::significant(value),
+        },
         Row::Blockers if value < 0.5 => "none".to_owned(),
         Row::Blockers => count(value.round() as u32),
         _ => format::whole_percent(value),
     }
 }
 
-/// Says what the first rule set does better or worse than the second, such as `decides two days sooner`. `than` may follow.
+/// Says what the first rule set does better or worse than the second, such as `decides 2 days sooner`. `than` may follow.
 pub fn describe_difference(context: &Context, row: Row, pair: [usize; 2]) -> String {
     let [own, other] = pair.map(|set| context.trials.typical(set, row).unwrap_or(0.0));
     let either = |lower: &'static str, higher: &'static str| if own < other { lower } else { higher };
     let (less, fewer) = (either("less", "more"), either("fewer", "more"));
-    let time = || format!("{} {}", duration_words(own - other), either("sooner", "later"));
+    // The difference of the rounded waits in the table.
+    let time = || format!("{} {}", format_wait((own.round() - other.round()).abs().max(1.0)), either("sooner", "later"));
     let money = || context.stolen_difference(if own < other { pair } else { [pair[1], pair[0]] });
     // An attack can multiply the gap in value, so a reader must not quote it without that condition.
     let test = if context.has_attack() { " in an attack test" } else { "" };

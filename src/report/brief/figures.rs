@@ -3,9 +3,9 @@
 use super::context::Context;
 use super::verdict::Verdict;
 use super::{comparison_table, criteria, finding, sensitivity};
-use crate::experiment::brief::{LEVEL, Priorities, Priority, Reply, Row, Switch, Trials};
+use crate::experiment::brief::{LEVEL, Priorities, Priority, Reply, Row, Shortlist, Switch, Trials};
 use crate::export::brief::{Cell, Tick};
-use crate::stats::{Interval, proportion, quantile_interval, t_interval};
+use crate::stats::{Interval, proportion, t_interval};
 use serde::Serialize;
 
 /// Which rule set to choose, and why.
@@ -17,7 +17,9 @@ pub struct Advice {
     pub runner_up: Option<String>,
     /// The rule sets that tie for first place; empty if one is recommended.
     pub tied: Vec<String>,
-    /// The priority that decides.
+    /// The rule sets that are out whatever the priorities, because they stall or deliver less than half of the best value.
+    pub unworkable: Vec<String>,
+    /// The priority that decides; `None` too if every other rule set is unworkable.
     pub priority: Option<Priority>,
     /// The criterion that decides.
     pub decided_by: Option<Row>,
@@ -58,7 +60,7 @@ pub struct CriterionReport {
 /// One criterion under one rule set. Shares are from 0 to 1, money is in currency units and waits are in days.
 #[derive(Serialize)]
 pub struct CriterionValue {
-    /// The mean over runs; of waits, the median. `None` if no run has a value.
+    /// The mean over runs. `None` if no run has a value.
     pub value: Option<f64>,
     /// The ends of its 95 % interval; `None` if the runs give none.
     pub interval: Option<[f64; 2]>,
@@ -92,12 +94,14 @@ pub struct Reversal {
 
 pub fn advice(context: &Context) -> Advice {
     let Context { trials, names, brief, next, verdict, .. } = *context;
-    let tied = trials.shortlist(trials.priorities()).sets.into_iter().filter(|_| !verdict.is_clear());
+    let Shortlist { sets, unworkable, .. } = trials.shortlist(trials.priorities());
+    let tied = sets.into_iter().filter(|_| !verdict.is_clear());
     Advice {
         rule_set: context.recommended().map(|set| names[set].clone()),
         runner_up: verdict.is_clear().then(|| names[next].clone()),
         tied: tied.map(|set| names[set].clone()).collect(),
-        priority: brief.choice.decided_by.map(Priority::of),
+        unworkable: unworkable.iter().map(|(set, _)| names[*set].clone()).collect(),
+        priority: brief.choice.decided_by.map(Priority::of).filter(|_| unworkable.len() + 1 < names.len()),
         decided_by: brief.choice.decided_by,
         is_sure: brief.choice.is_sure || verdict == Verdict::Equivalent,
         loses_on: finding::drawbacks(context).into_iter().map(|(row, _)| row).collect(),
@@ -136,13 +140,9 @@ pub fn criterion_reports(context: &Context) -> Vec<CriterionReport> {
 
 /// Returns the 95 % interval of a criterion's typical value under a rule set.
 pub fn interval(trials: &Trials, set: usize, row: Row) -> Option<Interval> {
-    let mut values = trials.values(set, row);
+    let values = trials.values(set, row);
     match row {
         Row::Failed => proportion(values.iter().filter(|value| **value >= 0.5).count(), values.len(), LEVEL),
-        Row::Wait | Row::Long => {
-            values.sort_by(f64::total_cmp);
-            quantile_interval(&values, 0.5, LEVEL)
-        }
         _ => t_interval(&values, LEVEL),
     }
 }

@@ -4,7 +4,7 @@ use super::context::Context;
 use super::criteria::{describe_difference, is_shown};
 use super::verdict::Verdict;
 use super::{control_costs, power};
-use crate::experiment::brief::{Priorities, Priority, Row, Trials};
+use crate::experiment::brief::{Priorities, Row, Trials};
 use crate::report::number_format::distinct;
 use crate::story::words::{joined, list};
 use folkmoot_base::format;
@@ -15,19 +15,19 @@ const MAX_TITLE_GAINS: usize = 2;
 /// The most drawbacks that are named; the table shows all.
 const MAX_DRAWBACKS: usize = 3;
 
-/// Returns the criteria that the title names: the one that decides, and the next gain.
+/// Returns the criteria that the title names.
 pub fn title_rows(context: &Context) -> Vec<Row> {
     gains(context).into_iter().take(MAX_TITLE_GAINS).collect()
 }
 
-/// Returns the criterion that decides, then of each other priority the first on which the recommendation beats the runner-up.
-fn gains(context: &Context) -> Vec<Row> {
-    let Context { trials, best, next, verdict, .. } = *context;
-    let Verdict::Better(deciding) = verdict else { return Vec::new() };
-    let gain =
-        |priority: Priority| priority.rows().iter().copied().find(|row| trials.clearly_worse(*row, [next, best]).is_some());
-    let others = trials.priorities().iter().filter(|priority| *priority != Priority::of(deciding));
-    [deciding].into_iter().chain(others.filter_map(gain)).collect()
+/// Returns the criteria on which the title and the lead say that the recommendation beats the runner-up.
+pub fn gains(context: &Context) -> Vec<Row> {
+    let mut gains = context.trials.leads([context.best, context.next]);
+    // The title always names the criterion that decides.
+    if let Some(at) = gains.iter().position(|row| context.verdict == Verdict::Better(*row)).filter(|at| *at >= MAX_TITLE_GAINS) {
+        gains[..=at].rotate_right(1);
+    }
+    gains
 }
 
 /// Returns the criteria on which the recommendation clearly loses, each with a rule set that beats it, the runner-up first.
@@ -124,8 +124,22 @@ pub fn describe_priorities(context: &Context) -> String {
     let advice: Vec<String> = distinct(others.iter().filter_map(|(_, winner)| *winner)).into_iter().map(advice).collect();
     let outcome = match (advice.is_empty(), others.is_empty()) {
         (false, _) => advice.join(" "),
+        (true, true) if context.trials.shortlist(own).unworkable.len() + 1 == context.trials.sets() => String::new(),
         (true, true) => "No other order changes the answer.".to_owned(),
         (true, false) => "Some other orders give a tie.".to_owned(),
     };
-    format!("Our priorities, in order: {}. {outcome}", own.join(", "))
+    format!("{} Our priorities, in order: {}. {outcome}", describe_unworkable(context), own.join(", ")).trim_end().to_owned()
+}
+
+/// Names the rule sets that are out before any priority applies, or else states that condition.
+fn describe_unworkable(context: &Context) -> String {
+    let unworkable = context.trials.shortlist(context.trials.priorities()).unworkable;
+    let sentence = |same: &[(usize, Row)]| {
+        let names = list(&Vec::from_iter(same.iter().map(|(set, _)| context.name(*set))));
+        let why = if same[0].1 == Row::Failed { "comes to a standstill too often" } else { "delivers under half the best value" };
+        format!("{names} {} {why}.", if same.len() == 1 { "is out: it" } else { "are out: each" })
+    };
+    let sentences =
+        unworkable.chunk_by(|one, other| one.1 == other.1).map(sentence).reduce(|one, other| format!("{one} {other}"));
+    sentences.unwrap_or_else(|| "Rules that stall or halve the value would be out.".to_owned())
 }

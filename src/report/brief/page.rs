@@ -51,7 +51,7 @@ pub fn build_page(context: &Context, options: &PageOptions, quick: bool) -> Hand
         sets,
         lines: comparison_rows(context),
         legend: format!(
-            "A tick marks a lead large enough to count. Averages of {} runs of {}; thin lines cover nine in ten.",
+            "Ticks mark leads large enough to count. Averages of {} runs of {}; thin lines cover nine in ten runs.",
             format::count(brief.trials.n()),
             duration_words(days)
         ),

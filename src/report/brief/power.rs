@@ -1,16 +1,18 @@
 //! The brief's account of power: the chart by group, and the groups that hold a majority or can block all work.
 
 use super::context::Context;
+use crate::control::veto_holders;
 use crate::engine::Simulation;
 use crate::experiment::brief::Row;
 use crate::export::brief::Power;
 use crate::metrics::{GroupBalance, PowerBalance, blocking_groups};
 use crate::report::number_format::distinct;
-use crate::story::words::{count, joined, list};
+use crate::scenario::Scenario;
+use crate::story::words::{count, joined};
 use crate::text::{capital, is_plural};
 use folkmoot_base::format::{self, whole_percent};
 
-/// The most rows of the chart. If there are more groups, the last row holds those with least money and power.
+/// The most rows of the chart. If there are more groups, the last row holds the rest.
 const MAX_CHART_ROWS: usize = 7;
 
 /// The chart shows this many of [`PowerBalance::LABELS`]; dependence is a row of the table.
@@ -26,7 +28,15 @@ pub fn power_chart(context: &Context) -> Power {
     names.retain(|name| (0..N_COLUMNS).any(|column| largest(name, column) > 0.0));
     let weight = |name: &str| (0..N_COLUMNS).map(|column| largest(name, column)).sum::<f64>();
     names.sort_by(|one, other| weight(other).total_cmp(&weight(one)));
-    let rest = names.split_off(if names.len() > MAX_CHART_ROWS { MAX_CHART_ROWS - 1 } else { names.len() });
+    // Groups that give no money are merged first, but never the most powerful one.
+    let is_strongest = |name: &str| context.balances.iter().filter_map(PowerBalance::strongest).any(|group| group.name == name);
+    let mut rest = names.clone();
+    rest.sort_by_key(|name| (!is_strongest(name), largest(name, 0) <= 0.0));
+    let rest = rest.split_off(if names.len() > MAX_CHART_ROWS { MAX_CHART_ROWS - 1 } else { names.len() });
+    names.retain(|name| !rest.contains(name));
+    let is_team =
+        |name: &&str| context.scenarios.iter().any(|it| it.cells.iter().any(|cell| it.people(cell.group.idx()) == *name));
+    let kind = if rest.iter().all(is_team) { "teams" } else { "groups" };
     let label = |name: &str| match distinct(all().filter(|group| group.name == name).map(|group| group.members)).as_slice() {
         [members] if *members > 1 => format!("{} ({})", capital(name), format::count(members)),
         _ => capital(name),
@@ -37,7 +47,7 @@ pub fn power_chart(context: &Context) -> Power {
         let named = names.iter().map(|name| (label(name), (0..N_COLUMNS).map(|column| share(name, column)).collect()));
         let sum = |column: usize| rest.iter().filter_map(|name| share(name, column)).reduce(|sum, share| sum + share);
         // Several groups can swing the same decision, so those shares have no sum.
-        let others = (capital(&format!("{} other groups", count(rest.len() as u32))), vec![sum(0), sum(1), None]);
+        let others = (capital(&format!("{} other {kind}", count(rest.len() as u32))), vec![sum(0), sum(1), None]);
         named.chain((!rest.is_empty()).then_some(others)).collect()
     };
     Power {
@@ -68,23 +78,33 @@ pub fn describe_majority_group(context: &Context) -> Option<String> {
     (2 * group.members < n_members).then(|| format!("Its {} {holds}.", group.name))
 }
 
-/// Says under which rule sets a single group can block all work; `None` if under none.
+/// Says who can stop most of the spending alone; empty if nobody can.
+pub fn describe_veto(scenario: &Scenario) -> String {
+    let holders: Vec<(usize, u32)> = veto_holders(scenario).into_iter().enumerate().filter(|(_, n)| *n > 0).collect();
+    let who = match holders[..] {
+        [] => return String::new(),
+        [(group, _)] if scenario.groups[group].count == 1 => format!("the {}", scenario.people(group)),
+        [(group, n)] if n == scenario.groups[group].count => format!("any one of the {}", scenario.people(group)),
+        [(group, 1)] => format!("one of the {}", scenario.people(group)),
+        _ => format!("any one of {} members", count(holders.iter().map(|(_, n)| n).sum())),
+    };
+    format!("but {who} can stop most spending")
+}
+
+/// Names the groups that can each block all work under a rule set, if there are one or two; `None` otherwise.
+pub fn name_blockers(context: &Context, set: usize) -> Option<String> {
+    let n_groups = context.trials.typical(set, Row::Blockers)?.round() as usize;
+    let scenario = &context.scenarios[set];
+    // The metric counts at the end of each run, so the first day's groups are named only if there are as many.
+    let groups = blocking_groups(scenario, Simulation::new(scenario, 0).world())?;
+    let names = Vec::from_iter(groups.iter().map(|group| format!("the {}", scenario.people(*group))));
+    (names.len() == n_groups && (1..=2).contains(&n_groups)).then(|| joined(&names, "or"))
+}
+
+/// Warns if a single group can block all work under the recommendation.
 pub fn describe_blockers(context: &Context) -> Option<String> {
-    let who = |set: usize| {
-        let n_groups = context.trials.typical(set, Row::Blockers).filter(|mean| *mean >= 0.5)?.round() as usize;
-        let scenario = &context.scenarios[set];
-        // The metric counts at the end of each run, so the first day's groups are named only if there are as many.
-        let groups = blocking_groups(scenario, Simulation::new(scenario, 0).world()).filter(|groups| groups.len() == n_groups);
-        Some(match groups.filter(|groups| groups.len() <= 2) {
-            Some(groups) => joined(&Vec::from_iter(groups.iter().map(|group| format!("the {}", scenario.people(*group)))), "or"),
-            None if n_groups == 1 => "one group".to_owned(),
-            None => format!("each of {} groups", count(n_groups as u32)),
-        })
-    };
-    let blockers: Vec<Option<String>> = context.sets().map(who).collect();
-    let sentence = |who: &String| {
-        let sets = context.sets().filter(|set| blockers[*set].as_ref() == Some(who));
-        format!("Under {}, {who} can block all work.", list(&Vec::from_iter(sets.map(|set| context.name(set)))))
-    };
-    distinct(blockers.iter().flatten()).into_iter().map(sentence).reduce(|one, other| format!("{one} {other}"))
+    let set = context.recommended()?;
+    let n_groups = context.trials.typical(set, Row::Blockers).filter(|mean| *mean >= 0.5)?.round() as u32;
+    let unnamed = || if n_groups == 1 { "one group".to_owned() } else { format!("each of {} groups", count(n_groups)) };
+    Some(format!("Under {}, {} can block all work.", context.name(set), name_blockers(context, set).unwrap_or_else(unnamed)))
 }

@@ -2,6 +2,7 @@
 
 use super::context::Context;
 use super::numbers::money;
+use crate::attack::Move;
 use crate::export::brief::Set;
 use crate::report::number_format::distinct;
 use crate::scenario::{Body, Scenario};
@@ -107,7 +108,21 @@ fn describe_attack(scenario: &Scenario) -> String {
         (1, _) => format!("one of the {name} is dishonest"),
         (seats, all) => format!("{}{} of the {name} are dishonest", if seats == all { "all " } else { "" }, words::count(seats)),
     };
-    format!("All figures include an attack test, which accuses nobody: we suppose that {who}.")
+    let deed = describe_overcharging(&adversary.plan).filter(|_| seats > 0);
+    let deed = deed.map_or_else(String::new, |when| format!(" and overcharge{} {when}", if seats == 1 { "s" } else { "" }));
+    format!("All figures include an attack test, which accuses nobody: we suppose that {who}{deed}.")
+}
+
+/// Says how often the insiders overcharge, if that is their whole plan.
+fn describe_overcharging(plan: &[Move]) -> Option<String> {
+    let [Move::SelfDeal(deal)] = plan else { return None };
+    let period = match deal.every.in_days().round() as u32 {
+        0 | 1 => "day".to_owned(),
+        7 => "week".to_owned(),
+        30 | 31 => "month".to_owned(),
+        days => format!("{days} days"),
+    };
+    (deal.diverted.num < deal.diverted.den).then(|| format!("every {period}"))
 }
 
 /// Names the kinds of decision whose route differs from the one that the page describes; empty if there are none.

@@ -1,10 +1,11 @@
 //! How the brief's recommendation depends on simulation noise and assumptions.
 
 use super::context::Context;
-use super::criteria;
 use super::verdict::Verdict;
-use crate::experiment::brief::{Brief, Reply, Row, Switch};
+use super::{criteria, finding};
+use crate::experiment::brief::{Brief, LostLead, Reply, Row, Switch};
 use crate::export::brief::{Alternative, Doubt};
+use crate::report::number_format::distinct;
 use crate::story::words;
 use folkmoot_base::format;
 
@@ -14,7 +15,7 @@ const MAX_LISTED_REVERSALS: usize = 2;
 /// Fills `answers` into the condition `when`, and adds the assumed value if `steps` has it as a percentage.
 fn format_condition(when: &str, answers: &str, steps: &[Reply]) -> String {
     // The verb agrees with a single thief.
-    let when = if answers == "one" { when.replace(" steal", " steals") } else { when.to_owned() };
+    let when = if answers == "one" { when.replace(" are dishonest", " is dishonest") } else { when.to_owned() };
     let assumed = steps.iter().find(|step| step.assumed).and_then(|step| step.words.strip_suffix(" % (assumed)"));
     let assumed = assumed.map_or_else(String::new, |assumed| format!(" instead of {assumed} %"));
     when.replace("{}", &format!("{answers}{assumed}"))
@@ -71,11 +72,15 @@ pub fn describe_certainty(context: &Context, quick: bool) -> String {
         Verdict::Better(_) => "It is close: more runs might change the answer.",
     };
     let varied = format!("We varied {} assumptions", format::count(asked.len()));
+    let lost = lost_leads(context);
     let assumptions = match switches.len() {
         _ if quick => "We did not test other assumptions.".to_owned(),
-        0 if verdict.is_clear() => format!("{varied}; none changed it."),
+        0 if verdict.is_clear() && lost.is_empty() => {
+            format!("{varied}; none changed the choice or removed a lead named at the top.")
+        }
+        0 if verdict.is_clear() => format!("{varied}; none changed the choice."),
         0 => format!("{varied}; none speaks against {}.", context.name(context.best)),
-        n => format!("{varied}; {} changed it.", words::count(n as u32)),
+        n => format!("{varied}; {} changed the choice.", words::count(n as u32)),
     };
     let is_charted = |switch: &Switch| charted_switch(brief).is_some_and(|charted| std::ptr::eq(charted, switch));
     let listed: Vec<&Switch> = switches.iter().filter(|switch| !is_charted(switch)).take(MAX_LISTED_REVERSALS).collect();
@@ -83,8 +88,57 @@ pub fn describe_certainty(context: &Context, quick: bool) -> String {
         let cases: Vec<String> = same.iter().map(|switch| reversing_condition(switch, &switch.steps)).collect();
         format!("{} is better {}.", context.name(nearest_reversal(same[0]).best), cases.join(", or "))
     });
-    let sentences = [noise.to_owned(), assumptions].into_iter().chain(listed).chain(describe_greater_loss(context));
+    let greater_loss = describe_greater_loss(context).filter(|_| lost.iter().all(|(_, lead)| lead.criterion != Row::Taken));
+    let lost = distinct(lost.iter().map(|(case, _)| case)).into_iter().map(|case| {
+        let leads = lost.iter().filter(|(other, _)| other == case).map(|(_, lead)| *lead);
+        describe_case(context, case, &Vec::from_iter(leads))
+    });
+    let sentences = [noise.to_owned(), assumptions].into_iter().chain(listed).chain(lost).chain(greater_loss);
     sentences.collect::<Vec<String>>().join(" ")
+}
+
+/// Returns each lead of the title and the sentences below it that some assumption removes, with one such case: the nearest value
+/// of the first assumption that readers can judge.
+fn lost_leads(context: &Context) -> Vec<(String, LostLead)> {
+    let mut asked = Vec::from_iter(&context.brief.asked);
+    asked.sort_by_key(|asked| asked.asker);
+    let case = |row: Row| {
+        asked.iter().find_map(|asked| {
+            let assumed = asked.steps.iter().position(|step| step.assumed)?;
+            let lead = |step: &Reply| step.lost_leads.iter().copied().find(|lead| lead.criterion == row);
+            let found = asked.steps.iter().enumerate().filter_map(|(at, step)| Some((at.abs_diff(assumed), step, lead(step)?)));
+            let (_, step, lead) = found.min_by_key(|(distance, ..)| *distance)?;
+            Some((format_condition(&asked.when, &step.words, &asked.steps), lead))
+        })
+    };
+    finding::gains(context).into_iter().filter_map(case).collect()
+}
+
+/// Says what becomes of these leads in one case, and how many other assumptions remove any of them.
+fn describe_case(context: &Context, case: &str, leads: &[LostLead]) -> String {
+    let outcomes = words::list(&Vec::from_iter(leads.iter().map(|lead| describe_lost_lead(context, *lead))));
+    let removes = |step: &Reply| step.lost_leads.iter().any(|lost| leads.iter().any(|lead| lead.criterion == lost.criterion));
+    let which = if leads.len() == 1 { "that lead" } else { "such a lead" };
+    let others = match context.brief.asked.iter().filter(|asked| asked.steps.iter().any(removes)).count() {
+        0 | 1 => String::new(),
+        2 => format!("; one other assumption also removes {which}"),
+        n => format!("; {} other assumptions also remove {which}", words::count(n as u32 - 1)),
+    };
+    format!("If {case}, {outcomes}{others}.")
+}
+
+fn describe_lost_lead(context: &Context, LostLead { criterion, is_reversed }: LostLead) -> String {
+    let [same, better] = match criterion {
+        Row::Value => ["both deliver about the same", "delivers more"],
+        Row::Taken => ["both lose about the same", "loses less"],
+        Row::Wait | Row::Long => ["both take about as long", "is faster"],
+        _ => {
+            let label = criteria::label(context, criterion).0.to_lowercase();
+            let who = if is_reversed { format!("{} leads", context.name(context.next)) } else { "neither leads".to_owned() };
+            return format!("{who} on \u{201c}{label}\u{201d}");
+        }
+    };
+    if is_reversed { format!("{} {better}", context.name(context.next)) } else { same.to_owned() }
 }
 
 /// Gives a case in which the recommendation holds, but loses more money to the attack than the runner-up.

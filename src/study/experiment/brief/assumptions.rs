@@ -256,7 +256,7 @@ fn insider_count_question(scenarios: &[Scenario]) -> Option<Assumption> {
     };
     Some(Assumption {
         ask: format!("How many{of} steal in the test?"),
-        when: format!("{{}}{of} steal"),
+        when: format!("{{}}{of} are dishonest"),
         asker: Asker::Board,
         assumed: if is_one_number { format!("{} (assumed)", words(seats)) } else { "as assumed".to_owned() },
         below: steps(&|n| n < seats),

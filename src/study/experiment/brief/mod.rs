@@ -13,6 +13,7 @@
 mod assumptions;
 mod example_proposal;
 mod final_say;
+mod leads;
 mod priority;
 mod questions;
 mod recommendation;
@@ -21,6 +22,7 @@ mod rule_change;
 mod trials;
 
 pub use example_proposal::{Attempt, End};
+pub use leads::LostLead;
 pub use priority::{Priorities, Priority};
 pub use questions::Asker;
 pub use recommendation::{Recommendation, Shortlist};
@@ -121,6 +123,8 @@ pub struct Reply {
     pub loses: bool,
     /// The criterion on which `best` wins; `None` if it ties with another rule set.
     pub decided_by: Option<Row>,
+    /// The leads that the page claims and that do not hold then.
+    pub lost_leads: Vec<LostLead>,
     /// Every row under each rule set. Formal power may be a mean over fewer trials than `n`.
     #[serde(skip)]
     pub values: Vec<Values>,
@@ -222,7 +226,7 @@ const RECHECK_REPLICATES: u64 = 150;
 /// Trials of an answer that always measure formal power. It varies so little that these usually settle the comparison.
 const POWER_REPLICATES: u64 = 10;
 
-/// Runs each answer to a question, and adds replicates to those that seem to reverse the recommendation or its saving.
+/// Runs each answer to a question, and adds replicates to those that seem to reverse the recommendation or to remove a lead.
 fn simulate_answers(
     question: &Assumption,
     (baseline, pair @ [best, _]): (&Trials, [usize; 2]),
@@ -231,7 +235,8 @@ fn simulate_answers(
 ) -> Result<Vec<Trials>, Halt> {
     let saves = !baseline.loses(pair);
     let seems_to_reverse = |found: &Trials| {
-        found.choice_but(best) != best || found.apparent_shortlist().preferring(best) != best || saves && found.loses(pair)
+        let reverses = found.choice_but(best) != best || found.apparent_shortlist().preferring(best) != best;
+        reverses || saves && found.loses(pair) || !found.lost_leads(baseline, pair).is_empty()
     };
     let simulate = |scenarios: &[Scenario]| {
         let mut found =
@@ -262,6 +267,7 @@ fn answer_results(question: &Assumption, found: &[Trials], (baseline, [best, nex
             n: trials.n(),
             loses: trials.loses([best, next]),
             decided_by: shortlist.winner().map(|(_, row)| row),
+            lost_leads: trials.lost_leads(baseline, [best, next]),
             values: trials.all_values(0..trials.n()),
         }
     };

@@ -1,5 +1,5 @@
-//! Recommends a rule set. Criteria are applied in the order of the priorities, each eliminating those that are clearly worse
-//! than the best one left: significantly, and by more than the criterion's threshold.
+//! Recommends a rule set. Those that do not work are out first. Then the criteria are applied in the order of the priorities, each
+//! eliminating those that are clearly worse than the best one left: significantly, and by more than the criterion's threshold.
 
 use super::priority::Priorities;
 use super::row::{Means, Row, Values};
@@ -9,6 +9,9 @@ use folkmoot_base::dice::{Dice, Key, Purpose};
 
 /// Resamples of the trials.
 const N_RESAMPLES: u64 = 400;
+
+/// A rule set does not work if it delivers less than this share of the best positive value.
+const MIN_VALUE_SHARE: f64 = 0.5;
 
 /// What is chosen, and how sure that is as far as luck goes.
 #[derive(Clone, Debug, PartialEq, serde::Serialize)]
@@ -28,6 +31,8 @@ pub struct Recommendation {
 pub struct Shortlist {
     /// The rule sets that no criterion eliminates; at least one.
     pub sets: Vec<usize>,
+    /// The rule sets that are out whatever the priorities, each with the reason: [`Row::Failed`] or [`Row::Value`].
+    pub unworkable: Vec<(usize, Row)>,
     /// The last criterion that eliminated any, and the best rule set that it eliminated.
     last_out: Option<(Row, usize)>,
 }
@@ -116,8 +121,12 @@ impl Trials {
         self.clearly_worse(row, [one, other]).or_else(|| self.clearly_worse(row, [other, one])).is_some()
     }
 
-    /// Returns by how much the first rule set is worse than the second, if that is significant.
+    /// Returns by how much the first rule set is worse than the second, if that is significant and the second does not owe its
+    /// lead to leaving requests undecided.
     pub fn surely_worse(&self, row: Row, [of, than]: [usize; 2]) -> Option<f64> {
+        if row.rewards_indecision() && self.clearly_worse(Row::Open, [than, of]).is_some() {
+            return None;
+        }
         let pair = if row.is_more_better() { [than, of] } else { [of, than] };
         self.surely_more(row, pair).filter(|_| self.n() >= Trials::FEWEST)
     }
@@ -142,27 +151,31 @@ impl Trials {
         let found = self.apart(row, [than, of])?;
         // Trials that all differ by the same have no interval, and a few of them prove nothing.
         let is_proven = found.interval.is_some() || found.p.is_none_or(|p| p <= 1.0 - super::LEVEL);
-        let more = match self.typical(of, row).zip(self.typical(than, row)) {
-            Some((of, than)) if row.is_wait() => of - than,
-            _ => found.difference,
-        };
-        (is_proven && bounds(&found).0 > 0.0).then_some(more)
+        (is_proven && bounds(&found).0 > 0.0).then_some(found.difference)
     }
 }
 
-/// Applies each criterion to the rule sets that are left. `counts` is given the row, a rule set and the row's best one, and the gap
-/// between them. A rule set without a value in a row is not judged by it.
+/// Removes the rule sets that do not work, and applies each criterion to those that are left. `counts` is given the row, a rule set
+/// and a better one, and the gap between them. A rule set without a value in a row is not judged by it.
 fn eliminate(priorities: Priorities, values: &[Values], counts: impl Fn(Row, [usize; 2], f64) -> bool) -> Shortlist {
-    let mut shortlist = Shortlist { sets: (0..values.len()).collect(), last_out: None };
-    for row in priorities.rows() {
-        let cost =
-            |set: &usize| values[*set][row as usize].map(|value| (*set, if row.is_more_better() { -value } else { value }));
-        let mut ranked: Vec<(usize, f64)> = shortlist.sets.iter().filter_map(cost).collect();
+    let mut shortlist = Shortlist { sets: (0..values.len()).collect(), unworkable: Vec::new(), last_out: None };
+    let cost = |row: Row, set: usize| values[set][row as usize].map(|value| if row.is_more_better() { -value } else { value });
+    let is_worse = |row: Row, [of, than]: [usize; 2]| {
+        cost(row, of).zip(cost(row, than)).is_some_and(|(own, other)| own > other && counts(row, [of, than], own - other))
+    };
+    let preconditions = [Row::Failed, Row::Value].map(|row| (row, true));
+    for (row, is_precondition) in preconditions.into_iter().chain(priorities.rows().map(|row| (row, false))) {
+        let mut ranked: Vec<(usize, f64)> = shortlist.sets.iter().filter_map(|set| Some((*set, cost(row, *set)?))).collect();
         ranked.sort_by(|one, other| one.1.total_cmp(&other.1));
-        let Some((&(leader, least), others)) = ranked.split_first() else { continue };
+        let is_undecided = |set: usize| shortlist.sets.iter().any(|other| is_worse(Row::Open, [set, *other]));
+        let Some(first) = ranked.iter().position(|(set, _)| !(row.rewards_indecision() && is_undecided(*set))) else { continue };
+        let (leader, least) = ranked[first];
+        // The cost of value is its negative.
+        let is_far = |cost: f64| !(is_precondition && row == Row::Value) || least < 0.0 && cost > MIN_VALUE_SHARE * least;
         // From the worst to the best, so that the last one out is the runner-up.
-        for &(set, _) in others.iter().rev().filter(|(set, cost)| counts(row, [*set, leader], cost - least)) {
+        for &(set, _) in ranked[first..].iter().rev().filter(|(set, cost)| is_far(*cost) && is_worse(row, [*set, leader])) {
             shortlist.sets.retain(|left| *left != set);
+            shortlist.unworkable.extend(is_precondition.then_some((set, row)));
             shortlist.last_out = Some((row, set));
         }
     }
@@ -185,11 +198,30 @@ mod tests {
         let winner = |order: &str, sets: &[Values]| {
             eliminate(Priorities::parse(order).expect("a valid list"), sets, |_, _, gap| gap > 0.05).winner()
         };
-        let sets = [of(0.20, -1.0, 9.0), of(0.70, 5.0, 8.0), of(0.24, 0.0, 30.0)];
+        let sets = [of(0.20, 3.0, 9.0), of(0.70, 5.0, 8.0), of(0.24, 4.0, 30.0)];
         assert_eq!(winner("power", &sets), Some((2, Row::Value)), "two tie on power, and more value is better");
         assert_eq!(winner("power,speed", &sets), Some((0, Row::Wait)));
         assert_eq!(winner("delivery", &sets), Some((1, Row::Value)));
         assert_eq!(winner("safety", &sets[..2]), Some((0, Row::Power)), "a priority without values is skipped");
         assert_eq!(winner("power", &[of(0.20, 1.0, 9.0), of(0.24, 1.04, 9.0)]), None);
+    }
+
+    #[test]
+    fn a_rule_set_that_does_not_work_is_out_although_it_shares_power_best() {
+        use Row::{Failed, Power, Value};
+        // The second rule set has the better balance of power.
+        let shortlist = |rows: &[(Row, [f64; 2])]| {
+            let mut sets = [[None; Row::COMPARED.len()]; 2];
+            for (row, values) in [(Power, [0.9, 0.2])].iter().chain(rows) {
+                sets.iter_mut().zip(values).for_each(|(set, value)| set[*row as usize] = Some(*value));
+            }
+            let found = eliminate(Priorities::default(), &sets, |_, _, gap| gap > 0.1);
+            (found.sets, found.unworkable)
+        };
+        assert_eq!(shortlist(&[(Failed, [0.0, 0.2])]), (vec![0], vec![(1, Failed)]));
+        assert_eq!(shortlist(&[(Value, [10.0, 4.9])]), (vec![0], vec![(1, Value)]));
+        assert_eq!(shortlist(&[(Value, [10.0, 5.0])]), (vec![1], vec![]), "half is enough");
+        assert_eq!(shortlist(&[(Value, [-1.0, -9.0])]), (vec![1], vec![]), "no value is positive");
+        assert_eq!(shortlist(&[(Failed, [0.5, 0.0]), (Value, [10.0, 1.0])]), (vec![1], vec![(0, Failed)]), "one is always left");
     }
 }

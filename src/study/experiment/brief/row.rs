@@ -15,7 +15,7 @@ pub enum Row {
     Open,
     /// Accepted requests for which there was no money left, share of those accepted.
     Unpaid,
-    /// Time within which half of all requests were decided, days; what is never decided has waited at least as long as the trial.
+    /// Median time from submission to decision of the requests that were decided, days.
     Wait,
     /// The same for nine in ten.
     Long,
@@ -25,7 +25,7 @@ pub enum Row {
     Power,
     /// Number of groups that can each block all work.
     Blockers,
-    /// Decisions that the proposing team took alone, share of all.
+    /// Decisions on a team's own honest requests that it took alone, share of all; without teams, those of any proposing body.
     Autonomy,
     /// Planned spending that would be unfunded if the most important funder left, share of all.
     Dependence,
@@ -66,6 +66,11 @@ impl Row {
         matches!(self, Row::Wait | Row::Long)
     }
 
+    /// Whether a rule set can look good in it by leaving requests undecided.
+    pub(super) fn rewards_indecision(self) -> bool {
+        matches!(self, Row::Paid | Row::Harmful | Row::Stopped | Row::Dependence | Row::Wait | Row::Long)
+    }
+
     pub(super) fn metric_id(self) -> &'static str {
         match self {
             Row::Taken => "money_diverted",
@@ -74,12 +79,12 @@ impl Row {
             Row::Stopped => "good_blocked_share",
             Row::Open => "open_at_horizon_share",
             Row::Unpaid => "unfunded_share",
-            Row::Wait => "delay_median_censored_days",
-            Row::Long => "delay_p90_censored_days",
+            Row::Wait => "delay_median_days",
+            Row::Long => "delay_p90_days",
             Row::Failed => "survived",
             Row::Power => "formal_power_top",
             Row::Blockers => "blocking_groups",
-            Row::Autonomy => "local_share",
+            Row::Autonomy => "team_autonomy_share",
             Row::Dependence => "funder_dependence",
             Row::Value => "delivered_value_per_month",
             Row::Left => "funders_left_share",

@@ -3,7 +3,6 @@
 use super::priority::Priorities;
 use super::row::{Means, Row, Values};
 use crate::error::Error;
-use crate::runs::Status;
 use crate::runs::variants::{Evaluator, Halt, Sample, unless_interrupted};
 use folkmoot_base::stats::{Kind, Paired, mean, quantile};
 use folkmoot_base::text::snake_case;
@@ -42,6 +41,9 @@ pub(super) enum PowerDetail {
 /// The metric of the money that was paid in.
 const PAID_IN_METRIC: &str = "money_paid_in";
 
+/// The metric that stands in for [`Row::Autonomy`] where no cell proposes anything.
+const LOCAL_METRIC: &str = "local_share";
+
 /// The metrics of recovery and of what controls cost, which every trial measures besides the rows.
 const CONTROL_METRICS: [&str; 5] =
     ["money_recovered", "control_cost", "dismissed_honest", "suspended_days_honest", "delivery_delay_median_days"];
@@ -67,7 +69,7 @@ impl<'a> TrialRunner<'a> {
     ) -> Result<Trials, Halt> {
         let scenarios = Vec::from_iter(scenarios);
         let decisive_ids: Vec<Vec<String>> = scenarios.iter().copied().map(decisive_metric_ids).collect();
-        let common = Row::COMPARED.map(Row::metric_id).into_iter().chain([PAID_IN_METRIC]).chain(CONTROL_METRICS);
+        let common = Row::COMPARED.map(Row::metric_id).into_iter().chain([PAID_IN_METRIC, LOCAL_METRIC]).chain(CONTROL_METRICS);
         let mut metrics: Vec<String> = common.chain(self.wait.as_ref().map(|(_, id)| id.as_str())).map(str::to_owned).collect();
         if power == PowerDetail::ByGroup {
             let changes = scenarios.iter().flat_map(|scenario| &scenario.changes);
@@ -81,10 +83,10 @@ impl<'a> TrialRunner<'a> {
             requested[Row::Power as usize].clear();
         }
         let evaluator = Evaluator { metrics: &requested, threads: self.n_threads, stop: self.stop };
-        let mut samples = evaluator.run(scenarios.clone(), replicates, || ())?;
-        for (sample, scenario) in samples.iter_mut().zip(scenarios) {
+        let mut samples = evaluator.run(scenarios, replicates, || ())?;
+        for sample in &mut samples {
             sample.metrics.clone_from(&metrics);
-            convert_to_rows(sample, scenario, self.wait.as_ref());
+            convert_to_rows(sample, self.wait.as_ref());
         }
         Ok(Trials { samples, decisive_ids, wait: self.wait.clone(), priorities: self.priorities })
     }
@@ -152,9 +154,9 @@ impl Trials {
         self.samples[set].runs[trial].1[row as usize]
     }
 
-    /// What is typical of them: the mean, of waits the middle one; `None` without any.
+    /// The mean of a row under a rule set; `None` without any.
     pub fn typical(&self, set: usize, row: Row) -> Option<f64> {
-        mean_or_median(row, self.values(set, row))
+        mean(&self.values(set, row))
     }
 
     /// What is typical of the rows of [`Row::ALL`] over these trials, by rule set.
@@ -164,8 +166,8 @@ impl Trials {
 
     /// What is typical of every row over these trials, by rule set.
     pub(super) fn all_values(&self, trials: impl Iterator<Item = usize> + Clone) -> Vec<Values> {
-        let values = |set, row| trials.clone().filter_map(|trial| self.value(set, trial, row)).collect();
-        (0..self.sets()).map(|set| Row::COMPARED.map(|row| mean_or_median(row, values(set, row)))).collect()
+        let values = |set, row| trials.clone().filter_map(|trial| self.value(set, trial, row)).collect::<Vec<f64>>();
+        (0..self.sets()).map(|set| Row::COMPARED.map(|row| mean(&values(set, row)))).collect()
     }
 
     /// Mean money that was paid in under a rule set.
@@ -194,15 +196,6 @@ impl Trials {
     }
 }
 
-/// The mean; of waits the middle one, which a few organisations that stand still do not move.
-fn mean_or_median(row: Row, mut values: Vec<f64>) -> Option<f64> {
-    if !row.is_wait() {
-        return mean(&values);
-    }
-    values.sort_by(f64::total_cmp);
-    quantile(&values, 0.5)
-}
-
 /// Returns the name of the only kind of decision whose route differs between the scenarios, and the id of its wait.
 fn changed_wait_metric(scenarios: &[Scenario]) -> Option<(String, String)> {
     let route = |set: usize, name: &str| scenarios[set].kinds.iter().find(|kind| kind.name == name).map(|kind| &kind.route);
@@ -217,15 +210,15 @@ fn decisive_metric_ids(scenario: &Scenario) -> Vec<String> {
 }
 
 /// Converts a sample's first metrics, which are those of [`Row::COMPARED`] in order, to the values that [`Row`] describes.
-fn convert_to_rows(sample: &mut Sample, scenario: &Scenario, wait: Option<&(String, String)>) {
+fn convert_to_rows(sample: &mut Sample, wait: Option<&(String, String)>) {
     let wait_index = wait.map_or(Row::Wait as usize, |(_, id)| sample.index(id));
     let [recovered, audit_fees] = ["money_recovered", "control_cost"].map(|id| sample.index(id));
-    for (status, values) in &mut sample.runs {
+    let autonomy =
+        if sample.values(Row::Autonomy.metric_id()).is_empty() { sample.index(LOCAL_METRIC) } else { Row::Autonomy as usize };
+    for (_, values) in &mut sample.runs {
         let adjustment = values[audit_fees].unwrap_or(0.0) - values[recovered].unwrap_or(0.0);
         values[Row::Taken as usize] = values[Row::Taken as usize].map(|stolen| stolen + adjustment);
-        for row in [Row::Wait, Row::Long].map(|row| row as usize) {
-            values[row] = values[row].or((*status == Status::Ok).then_some(scenario.clock.days(scenario.horizon)));
-        }
+        values[Row::Autonomy as usize] = values[autonomy];
         values[Row::Wait as usize] = values[wait_index];
         values[Row::Failed as usize] = values[Row::Failed as usize].map(|survived| 1.0 - survived);
     }

@@ -1,0 +1,53 @@
+//! The leads over the runner-up that a brief claims, and whether they hold under other assumptions.
+
+use super::priority::Priority;
+use super::row::Row;
+use super::trials::Trials;
+
+/// Two values are about the same if they differ by less than this share of the larger, and the lead has shrunk to [`REMNANT`].
+const CLOSE: f64 = 0.15;
+
+/// The share of a lead below which little of it is left.
+const REMNANT: f64 = 0.25;
+
+/// A claimed lead that does not hold under another assumption.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize)]
+pub struct LostLead {
+    /// The criterion.
+    pub criterion: Row,
+    /// Whether the runner-up is then clearly better; otherwise both are about the same.
+    pub is_reversed: bool,
+}
+
+impl Trials {
+    /// Returns, in the order of the priorities, one criterion of each on which the first rule set clearly beats the second: the one
+    /// that decides, or else the first. Empty if no rule set is recommended.
+    pub fn leads(&self, [best, next]: [usize; 2]) -> Vec<Row> {
+        let Some((_, deciding)) = self.shortlist(self.priorities()).winner() else { return Vec::new() };
+        let lead = |priority: Priority| match priority == Priority::of(deciding) {
+            true => Some(deciding),
+            false => priority.rows().iter().copied().find(|row| self.clearly_worse(*row, [next, best]).is_some()),
+        };
+        self.priorities().iter().filter_map(lead).collect()
+    }
+
+    /// Returns the leads of `baseline` that these trials do not show.
+    pub(super) fn lost_leads(&self, baseline: &Trials, pair @ [best, next]: [usize; 2]) -> Vec<LostLead> {
+        let is_lost = |row: &Row| {
+            let (Some((lead, larger)), Some((assumed, _))) = (self.lead(*row, pair), baseline.lead(*row, pair)) else {
+                return false;
+            };
+            // Where nobody steals, there is no claim about theft.
+            let is_void = *row == Row::Taken && larger <= 0.0;
+            !is_void && (lead <= self.matters(*row) || lead < CLOSE * larger && lead < REMNANT * assumed)
+        };
+        let lost = |criterion: Row| LostLead { criterion, is_reversed: self.clearly_worse(criterion, [best, next]).is_some() };
+        baseline.leads(pair).into_iter().filter(is_lost).map(lost).collect()
+    }
+
+    /// Returns by how much the mean of the first rule set is better, and the larger of both means without its sign.
+    fn lead(&self, row: Row, [best, next]: [usize; 2]) -> Option<(f64, f64)> {
+        let (own, other) = (self.typical(best, row)?, self.typical(next, row)?);
+        Some((if row.is_more_better() { own - other } else { other - own }, own.abs().max(other.abs())))
+    }
+}
