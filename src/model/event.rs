@@ -273,4 +273,8 @@ pub enum Event {
     Disqualified(PartyId, BodyId),
     /// A deputy began to act in a body.
     StoodIn(PartyId, BodyId),
+    /// A complaint other than of theft was made against a party: as a member of this body, or else of the organisation.
+    Complaint(PartyId, Option<BodyId>),
+    /// A meeting of a body ordered the audit that was due.
+    AuditOrdered(BodyId),
 }

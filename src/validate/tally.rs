@@ -184,8 +184,15 @@ fn safe_threshold_check(given: &Input) -> Result<Value, VectorError> {
     let changes = [("add_owner", 1), ("remove_owner", -1), ("change_threshold", 0)];
     let (owners, threshold, wanted) = (count("owners")?, count("threshold")?, count("new_threshold")?);
     let left = owners.saturating_add_signed(given.get("op")?.word(&changes)?);
-    let written =
-        Council { body: String::new(), approvals: wanted, committees: None, vetoes: None, not_before: None, veto_for: None };
+    let written = Council {
+        body: String::new(),
+        approvals: wanted,
+        or_share: None,
+        committees: None,
+        vetoes: None,
+        not_before: None,
+        veto_for: None,
+    };
     let mut told = CouncilValidator(left == 0);
     let council = Council::resolve(&written, &mut told);
     told.0 |=

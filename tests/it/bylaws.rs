@@ -9,7 +9,7 @@ use folkmoot::units::{BodyId, PartyId, ProposalId, StageId};
 use folkmoot::world::World;
 
 /// Six regulars who always come and six absentees who never do; a board of four with a chair and a vice-chair. Nobody resigns.
-const CLUB: &str = r#"
+pub const CLUB: &str = r#"
 schema = 1
 question = "What do the bylaws do?"
 horizon = "1 year"
@@ -297,6 +297,11 @@ fn a_bylaw_that_cannot_work_is_refused_with_a_reason() {
         (("bodies.chair.among", "['bord']"), "`board`"),
         (("bodies.chair.incompatible.with", "['members']"), "which has no elections"),
         (("bodies.chair.incompatible.with", "[]"), "name more bodies"),
+        (("bodies.board.complaints.rate", "'1 per year'"), "expected `removal`"),
+        (("sanctions.complaints.rate", "'1 per year'"), "expected `dismiss` or `suspend`"),
+        (("proposals.purchases.admits", "'regular'"), "`regulars`"),
+        (("bodies.board.meets.counts_vacancies", "true"), "with a `quorum`"),
+        (("bodies.board.meets", "{ special = {}, seat_lost_after = 3 }"), "found only special ones"),
         (("bodies.members.deputy", "'vice'"), "expected `elected` beside `deputy`"),
         (("bodies.chair.deputy", "'members'"), "found one without"),
         (("bodies.board.elected.co_opted_by", "'board'"), "expected `by_election`"),

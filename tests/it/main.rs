@@ -11,6 +11,7 @@ mod brief;
 #[cfg(unix)]
 mod browser;
 mod bylaws;
+mod bylaws_procedures;
 mod change_checks;
 mod change_metrics;
 mod change_reports;

@@ -4,9 +4,9 @@ use super::drafting_errors::{Defect, Flaw};
 use super::quorum::QuorumBase;
 use super::quorum_check::QuorumCheck;
 use super::{Article, Draft, Electors, Facts, Opening, Play, Resolve, Rule, Side, Tempo, Verdict};
-use crate::text::{Prose, count, counted};
+use crate::text::{Prose, at_least, count, counted, exact_part};
 use crate::units::{Ratio, Ticks};
-use crate::written::Length;
+use crate::written::{Length, Threshold};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -19,6 +19,11 @@ pub struct Council<T = Ticks> {
     pub body: String,
     /// Approvals needed, from 1 to the number of seats; with `vetoes` from 0.
     pub approvals: u32,
+    /// Share of the seats that are held whose approval is enough too, above 0, so that vacancies lower the threshold; meeting it
+    /// exactly is enough. Absent: vacancies lower nothing.
+    #[serde(default, deserialize_with = "Threshold::read", skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<Threshold>")]
+    pub or_share: Option<Ratio>,
     /// Number of committees that must approve, from 1. Each group in the body is a committee and needs `approvals` approvals of
     /// its own (Lido's tiebreaker). Absent: all seats are counted together.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -46,7 +51,7 @@ impl Resolve for Council {
     }
 
     fn resolve(written: &Council<Length>, draft: &mut dyn Draft) -> Council {
-        let Council { body, approvals, committees, vetoes, not_before, veto_for } = written.clone();
+        let Council { body, approvals, or_share, committees, vetoes, not_before, veto_for } = written.clone();
         match vetoes {
             None => draft.at_least_one("approvals", "approval", approvals),
             Some(vetoes) => draft.at_least_one("vetoes", "veto", vetoes),
@@ -57,24 +62,43 @@ impl Resolve for Council {
                 draft.at_least_one("approvals", "approval", approvals);
             }
         }
+        if or_share.is_some_and(|share| share.num == 0) {
+            draft.refuse("or_share", "expected a share above 0, found 0", "remove `or_share` for a fixed number of approvals");
+        } else if or_share.is_some() && committees.is_some() {
+            draft.refuse("or_share", "expected `or_share` or `committees`, found both", "remove one of the two");
+        }
         if veto_for.is_some() && vetoes.is_none() {
             draft.refuse("veto_for", "there are no vetoes to take", "add `vetoes = 1`, or take `veto_for` out");
         }
         let not_before = not_before.map(|length| draft.ticks("not_before", length));
         let veto_for = veto_for.map(|length| draft.ticks("veto_for", length));
-        Council { body, approvals, committees, vetoes, not_before, veto_for }
+        Council { body, approvals, or_share, committees, vetoes, not_before, veto_for }
     }
 }
 
 impl Council {
     /// A council that passes as soon as it has these approvals.
     pub fn of(approvals: u32) -> Council {
-        Council { body: String::new(), approvals, committees: None, vetoes: None, not_before: None, veto_for: None }
+        Council {
+            body: String::new(),
+            approvals,
+            or_share: None,
+            committees: None,
+            vetoes: None,
+            not_before: None,
+            veto_for: None,
+        }
+    }
+
+    /// Returns whether so many approvals are enough in this electorate.
+    fn is_enough(&self, approvals: u32, electorate: Side) -> bool {
+        let is_reached = |share: Ratio| approvals > 0 && share.is_reached_by(approvals.into(), electorate.seats.into());
+        approvals >= self.approvals || self.or_share.is_some_and(is_reached)
     }
 
     /// Whether there are approvals enough, and whether there may still be.
     fn approval_status(&self, facts: &Facts) -> (bool, bool) {
-        let enough = |approvals: u32| approvals >= self.approvals;
+        let enough = |approvals: u32| self.is_enough(approvals, facts.electorate);
         let reach = |electorate: Side, refusals: u32| enough(electorate.seats.saturating_sub(refusals));
         let Some(committees) = self.committees else {
             let refused = facts.count.no.seats + facts.count.abstain.seats;
@@ -151,7 +175,7 @@ impl Rule for Council {
     fn hurdles(&self, facts: &Facts) -> Vec<QuorumCheck> {
         let (cast, committees) = (facts.count.cast().seats, self.committees.unwrap_or(1));
         let had = Ratio { num: (cast / committees).into(), den: (facts.electorate.seats / committees).max(1).into() };
-        let is_met = cast / committees >= self.approvals;
+        let is_met = self.is_enough(cast / committees, facts.electorate);
         let hurdle =
             QuorumCheck { key: "approvals", counted: QuorumBase::Cast, had, is_met, lowered: |had| had.num.max(1).to_string() };
         Vec::from_iter((is_met || facts.tabled || self.verdict(facts) != Verdict::Block).then_some(hurdle))
@@ -169,6 +193,9 @@ impl Rule for Council {
         let Opening { body, place, .. } = opening;
         let approvals = count(self.approvals);
         match self.committees {
+            None if self.or_share.is_some() => {
+                format!("{approvals} of {body}, or fewer during a vacancy, must approve{place}")
+            }
             None => format!("{approvals} of {body} must approve{place}"),
             Some(committees) => {
                 format!("{} of {body} must approve{place}, each by {approvals}", counted(committees, "committee"))
@@ -190,7 +217,9 @@ impl Rule for Council {
             Some(vetoes) => format!(" and fewer than {} may object", count(vetoes)),
         };
         let least = self.wakes().map_or_else(String::new, |least| format!(", for {} at least", time(least)));
-        format!("{approve}{vetoes}{least}{}", article.meeting)
+        let or_share =
+            self.or_share.map_or_else(String::new, |share| format!(" (or {} of those in office)", at_least(share, exact_part)));
+        format!("{approve}{or_share}{vetoes}{least}{}", article.meeting)
     }
 
     fn blocked_if(&self, article: &Article) -> Option<String> {
@@ -215,6 +244,10 @@ impl Rule for Council {
         };
         Prose::of(format!("{what} goes to {who}{meeting}"))
             .and(passes)
+            .and_any(
+                self.or_share
+                    .map(|share| format!("the approval of {} of those in office is enough too", at_least(share, exact_part))),
+            )
             .and_if(self.approvals > 0, "it is refused once too few are left who could approve")
             .and_any(self.vetoes.map(|vetoes| format!("it is refused as soon as it has {} against it", counted(vetoes, "vote"))))
             .and_any(self.wakes().map(|least| format!("it must be open for {} before it can pass", time(least))))

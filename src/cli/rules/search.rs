@@ -24,6 +24,8 @@ const SYNONYMS: &[(&str, &[&str])] = &[
     ("staggered, staggered terms, rotation, classified board", &["bodies.*.elected.staggered"]),
     ("ex officio", &["bodies.*.ex_officio"]),
     ("officer, president, eligibility, qualification", &["bodies.*.among", "bodies.*.incompatible", "bodies.*.deputy"]),
+    ("misconduct, grievance, for cause", &["bodies.*.complaints", "sanctions.complaints"]),
+    ("applicant, application for membership", &["proposals.*.admits"]),
     ("co option, co opt", &["bodies.*.elected.co_opted_by"]),
     ("dormant, good standing, leave of absence", &["bodies.*.inactive"]),
     ("alternative route, either body, straw poll", &["STAGE.optional", "STAGE.on_pass"]),

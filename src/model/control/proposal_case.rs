@@ -262,7 +262,7 @@ impl<'w> ProposalCase<'w> {
         if stage.mechanism.is_alone() && seats.len() == 1 {
             let deputy = self.world.seats().holders(row, self.world.parties().active()).nth(1);
             seats.extend(deputy.map(|(group, party, _)| (party, Seat { group, ..held })));
-        } else if stage.chair.is_some() && held.weight > Weight::ONE {
+        } else if stage.chair.is_some() && stage.chair_office.is_none() && held.weight > Weight::ONE {
             let deputy = seats.get_mut(at + 1).filter(|(_, seat)| seat.group == held.group);
             deputy.into_iter().for_each(|(_, seat)| seat.weight += Vote::CASTING_WEIGHT);
         }

@@ -2,7 +2,7 @@
 
 use super::file::default_percent;
 use folkmoot_base::units::{Money, Ratio, SourceId};
-use folkmoot_base::written::Length;
+use folkmoot_base::written::{Length, Rate};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -28,6 +28,20 @@ pub struct Sanctions<P = SourceId> {
     /// Recovery of stolen money after a discovery. Absent: none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub recover: Option<Recovery>,
+    /// Complaints of misconduct other than theft, each of which opens a case against a member. Absent: none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub complaints: Option<Complaints>,
+}
+
+/// Complaints against a member on any ground but theft, such as neglect of duty. The misconduct itself has no cost in the model.
+#[derive(Clone, Copy, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Complaints {
+    /// Rate at which each member is complained of, as in `"1 per 10 years"`.
+    pub rate: Rate,
+    /// Share of the complaints that are true, 0 to 1; members judge each with their usual error. Default: 50%, assumed.
+    #[serde(default = "default_percent::<50>")]
+    pub founded: Ratio,
 }
 
 /// What opens a case.

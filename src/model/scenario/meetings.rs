@@ -37,8 +37,12 @@ pub struct Convening {
     pub(crate) is_notice_waivable: bool,
     pub(crate) special: Option<SpecialMeetings>,
     pub(crate) reconvene: Option<Reconvening>,
-    /// Meetings in a row that an elected member must miss to lose the seat.
+    /// Regular meetings in a row that an elected member must miss to lose the seat.
     pub(crate) seat_lost_after: Option<u32>,
+    /// Whether vacant elected seats count in the quorum's base.
+    pub(crate) counts_vacancies: bool,
+    /// Whether an audit waits for a meeting of this body.
+    pub(crate) orders_audit: bool,
 }
 
 /// When regular meetings are held.
@@ -80,6 +84,7 @@ impl SpecialMeetings {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Reconvening {
     pub after: Ticks,
+    pub is_regular_only: bool,
     pub quorum: Option<Ratio>,
 }
 

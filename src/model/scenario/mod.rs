@@ -36,7 +36,7 @@ mod versions;
 mod organisation;
 
 pub use crate::edits::{ChangeSet, Edits};
-pub use accountability::{Audit, Dismissal, Instalments, ProposedFile, Recovery, Sanctions, Trigger};
+pub use accountability::{Audit, Complaints, Dismissal, Instalments, ProposedFile, Recovery, Sanctions, Trigger};
 pub use calendar::Dates;
 pub use catalogue::{CATALOGUE, PLACEHOLDERS, Term, inline};
 pub use changes::{Among, Bounds, Change, Conditions, Effect, Headcount, Movement, Pending, Recent, Survey};
@@ -266,6 +266,8 @@ pub struct Body {
     pub ex_officio: Vec<GroupId>,
     /// The stream of motions to remove one of its members; `None` if none can be removed.
     pub removal: Option<SourceId>,
+    /// Complaints against its members that lead to such a motion; `None` if only a theft does.
+    pub complaints: Option<Complaints>,
     /// Groups with a seat for each member in any version of the rules, in group order.
     pub groups_in_any_version: Vec<GroupId>,
     /// How long a newcomer waits for its seat.
@@ -349,6 +351,8 @@ pub struct Source {
     pub anticipates: bool,
     /// The body that loses a member by what is carried out.
     pub expels: Option<BodyId>,
+    /// The group that one newcomer joins for each executed proposal.
+    pub admits: Option<GroupId>,
     /// The body into whose wallet the money goes.
     pub refills: Option<BodyId>,
     /// Whether it carries motions, which events bring about, instead of ideas.

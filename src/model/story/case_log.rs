@@ -33,6 +33,11 @@ impl CaseLog {
                 self.charges.insert(party, proposal);
                 self.motions.remove(&(party, None));
             }
+            Event::Complaint(party, None) => {
+                self.charges.remove(&party);
+                self.motions.remove(&(party, None));
+            }
+            Event::Complaint(party, Some(_)) => _ = self.thefts.remove(&party),
             Event::Submitted(proposal) => self.record_motion(world, proposal),
             Event::Suspended(party)
             | Event::Reinstated(party)

@@ -101,6 +101,8 @@ fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static st
         Event::BecameActive(_, body) | Event::Disqualified(_, body) | Event::StoodIn(_, body) => {
             vec![("body", json!(names.body(body)))]
         }
+        Event::Complaint(_, body) => vec![("body", json!(body.map(|body| names.body(body))))],
+        Event::AuditOrdered(body) => vec![("body", json!(names.body(body)))],
         Event::Protest(state) => vec![("state", json!(words::protest(state)))],
         _ => Vec::from_iter(only_amount(event).map(|amount| ("money", money(amount)))),
     }

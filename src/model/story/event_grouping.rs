@@ -146,6 +146,7 @@ fn member_and_proposal(event: &Event) -> (Option<PartyId>, Option<ProposalId>) {
         | Event::BecameActive(party, _)
         | Event::Disqualified(party, _)
         | Event::StoodIn(party, _)
+        | Event::Complaint(party, _)
         | Event::SeatForfeited(party, _)
         | Event::Elected(party, _) => (Some(party), None),
         Event::Submitted(p)
@@ -188,6 +189,7 @@ fn member_and_proposal(event: &Event) -> (Option<PartyId>, Option<ProposalId>) {
         | Event::CellClosed(_)
         | Event::MoneyLost(_)
         | Event::Audited(_)
+        | Event::AuditOrdered(_)
         | Event::Captured(_)
         | Event::Recalled(_)
         | Event::Locked(..)

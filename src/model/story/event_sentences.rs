@@ -109,6 +109,9 @@ impl Scene<'_> {
                 format!("{who} {are} no longer eligible for {}, and leave{s} it", self.names.body(body))
             }
             Event::StoodIn(_, body) => format!("{who} stand{s} in as {}", self.names.body(body)),
+            Event::Complaint(_, None) => format!("a complaint of misconduct opens a case against {who}"),
+            Event::Complaint(_, Some(body)) => format!("a complaint is made against {who} of {}", self.names.body(body)),
+            Event::AuditOrdered(body) => format!("the meeting of {} orders the audit", self.names.body(body)),
             Event::Recovered(_, amount) => format!("{} of the stolen money is recovered", money(amount)),
             Event::Audited(Money(0)) => "the accounts are audited".to_owned(),
             Event::Audited(fee) => format!("the accounts are audited for {}", money(fee)),

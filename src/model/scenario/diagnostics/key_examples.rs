@@ -4,7 +4,7 @@ use crate::scenario::schema::{SCHEMA, ways};
 use serde_json::Value;
 
 /// Paths, where `*` stands for any name, and what may stand there.
-const EXAMPLE_VALUES: [(&str, &str); 113] = [
+const EXAMPLE_VALUES: [(&str, &str); 118] = [
     ("question", "\"Does a longer window protect us?\""),
     ("without", "\"decisions.operational.route.vote\""),
     ("horizon", "\"2 years\""),
@@ -29,6 +29,8 @@ const EXAMPLE_VALUES: [(&str, &str); 113] = [
     ("bodies.*.wallet", "{ amount = 1_000, every = \"90 days\" }"),
     ("bodies.*.wallet.amount", "1_000"),
     ("bodies.*.removal", "{ body = \"board\", kind = \"operational\" }"),
+    ("bodies.*.complaints", "{ rate = \"1 per 10 years\" }"),
+    ("bodies.*.complaints.rate", "\"1 per 10 years\""),
     ("bodies.*.ex_officio", "[\"partners\"]"),
     ("bodies.*.elected.weight", "\"contribution\""),
     ("bodies.*.elected.nomination", "2"),
@@ -47,6 +49,7 @@ const EXAMPLE_VALUES: [(&str, &str); 113] = [
     ("proposals.*.arrivals", "\"2 per month\""),
     ("proposals.*.size", "5_000"),
     ("proposals.*.refills", "\"makers\""),
+    ("proposals.*.admits", "\"partners\""),
     ("decisions.*.limit", "{ request = 30_000 }"),
     ("decisions.*.urgent", "{ share = \"10%\" }"),
     ("decisions.*.urgent.share", "\"10%\""),
@@ -84,6 +87,8 @@ const EXAMPLE_VALUES: [(&str, &str); 113] = [
     ("sanctions.on", "[\"discovery\"]"),
     ("sanctions.suspend", "\"60 days\""),
     ("sanctions.dismiss", "{ proposed = { body = \"board\", kind = \"operational\" } }"),
+    ("sanctions.complaints", "{ rate = \"1 per 10 years\" }"),
+    ("sanctions.complaints.rate", "\"1 per 10 years\""),
     ("sanctions.recover", "{ share = \"25%\", takes = \"180 days\" }"),
     ("audit", "{ every = \"90 days\" }"),
     ("audit.every", "\"90 days\""),

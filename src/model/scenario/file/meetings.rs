@@ -44,10 +44,17 @@ pub struct MeetsFile {
     /// A second attempt at a meeting that missed its `quorum`, for the same business. Absent: that waits for the next meeting.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reconvene: Option<ReconveneFile>,
-    /// Number of meetings in a row, from 1, that an elected member must miss to lose the seat; the vacancy is filled like any
-    /// other. Absent: absence costs no seat.
+    /// Number of regular meetings in a row, from 1, that an elected member must miss to lose the seat; the vacancy is filled
+    /// like any other. Absent: absence costs no seat.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub seat_lost_after: Option<u32>,
+    /// Whether the `quorum` of an elected body is a share of all its seats, the vacant ones included. Default: false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub counts_vacancies: bool,
+    /// Whether an `audit` that falls due is business for the next regular meeting, and is held only once a meeting with a quorum
+    /// has ordered it. Default: false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub orders_audit: bool,
 }
 
 /// Who can call a special meeting. Members ask for one if they have read a waiting proposal and support it. Any one of `share`,
@@ -84,6 +91,9 @@ pub struct ReconveneFile {
     #[serde(default, deserialize_with = "Threshold::read", skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<Threshold>")]
     pub quorum: Option<Ratio>,
+    /// Whether only regular meetings are reconvened, and no special ones. Default: false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub regular_only: bool,
 }
 
 /// The times of the year at which proposals are accepted.

@@ -38,10 +38,13 @@ pub struct BodyFile {
     /// Groups whose members hold a seat in an elected body without election, in addition to its elected `seats`. Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub ex_officio: Vec<String>,
-    /// How one member is removed from the body: a motion is brought when a theft by that member is discovered. A removed member
-    /// stays in the organisation, but cannot return to this body. Absent: no removal.
+    /// How one member is removed from the body: a motion is brought when a theft by that member is discovered, and on
+    /// `complaints`. A removed member stays in the organisation, but cannot return to this body. Absent: no removal.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub removal: Option<ProposedFile>,
+    /// Complaints against the holder of a seat, each of which leads to a motion for `removal`. Absent: only a theft does.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub complaints: Option<crate::scenario::Complaints>,
     /// Bodies, declared earlier, in one of which a member must hold a seat to hold one here, as for officers chosen from the
     /// directors or a committee of office holders. Default: none is required.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -49,7 +52,8 @@ pub struct BodyFile {
     /// Elected bodies in which a member may hold only so many seats at once, this body included. Absent: no limit.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub incompatible: Option<crate::scenario::Incompatibility<String>>,
-    /// Body whose members stand in while nobody can act in this elected body, because of a vacancy or a suspension. Absent: none.
+    /// Body whose members stand in while nobody can act in this elected body, because of a vacancy or a suspension. The deputy
+    /// also has the office's casting vote whenever its holder takes no side. Absent: none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub deputy: Option<String>,
     /// When members become inactive: they cannot vote or propose, and do not count towards a quorum. Attending a meeting makes
@@ -193,6 +197,10 @@ pub struct ProposalsFile {
     /// guild kick). Absent: nobody is expelled.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub expels: Option<String>,
+    /// Group or cell that one newcomer joins on the morning after each executed proposal: the proposals are applications for
+    /// membership, and `merit` is the applicant's. Absent: nobody is admitted.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub admits: Option<String>,
     /// Body or cell into whose `wallet` the cost of each accepted proposal is moved from the common pool. Absent: none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub refills: Option<String>,

@@ -20,6 +20,11 @@ impl Resolver<'_, '_> {
         for ((name, written), body) in file.bodies.0.iter().zip(bodies) {
             let (path, stream) = (format!("bodies.{name}.removal"), format!("{name}_removal"));
             body.removal = written.removal.as_ref().map(|proposed| self.add_motion_stream(&path, &stream, proposed, sources));
+            body.complaints = written.complaints;
+            if written.complaints.is_some() && written.removal.is_none() {
+                let hint = "say how a complaint is decided: `removal = { body = ..., kind = ... }`";
+                self.error_hint(&format!("bodies.{name}.complaints"), "expected `removal` beside `complaints`, found none", hint);
+            }
         }
     }
 
@@ -47,6 +52,7 @@ impl Resolver<'_, '_> {
             selective: false,
             anticipates: false,
             expels: None,
+            admits: None,
             refills: None,
             done_by: None,
         };
@@ -55,7 +61,11 @@ impl Resolver<'_, '_> {
     }
 
     pub(super) fn resolve_sanctions(&mut self, sanctions: &Sanctions<ProposedFile>, sources: &[Source]) -> Sanctions {
-        let Sanctions { ref on, suspend, ref dismiss, inquiry, recover } = *sanctions;
+        let Sanctions { ref on, suspend, ref dismiss, inquiry, recover, complaints } = *sanctions;
+        if complaints.is_some() && suspend.is_none() && dismiss.is_none() {
+            let message = "expected `dismiss` or `suspend` beside `complaints`, found neither";
+            self.error_hint("sanctions.complaints", message, "add `dismiss = { proposed = { body = ..., kind = ... } }`");
+        }
         if on.is_empty() {
             let hint = "write `on = [\"discovery\"]`, or remove `[sanctions]`";
             self.error_hint("sanctions.on", "expected `discovery`, `accusation` or both, found an empty list", hint);
@@ -70,7 +80,7 @@ impl Resolver<'_, '_> {
             Dismissal::AtOnce => Dismissal::AtOnce,
             Dismissal::Proposed(proposed) => Dismissal::Proposed(stream(proposed)),
         });
-        Sanctions { on: on.clone(), suspend, dismiss, inquiry, recover }
+        Sanctions { on: on.clone(), suspend, dismiss, inquiry, recover, complaints }
     }
 
     pub(super) fn resolve_instalments(&mut self, path: &str, instalments: Option<Instalments>) -> Option<Instalments> {

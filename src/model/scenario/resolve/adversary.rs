@@ -43,6 +43,7 @@ impl Resolver<'_, '_> {
             selective: false,
             anticipates: false,
             expels: None,
+            admits: None,
             refills: None,
             is_motion: false,
         })

@@ -1,8 +1,10 @@
 //! Resolves the conditions on a body's seats: seats elsewhere, deputies and inactive members.
 
 use super::Resolver;
+use super::routes::Participants;
 use crate::scenario::file::BodyFile;
-use crate::scenario::{Body, Eligibility, Inactivity, Incompatibility};
+use crate::scenario::{Body, Eligibility, Group, Inactivity, Incompatibility};
+use folkmoot_base::rules::weight::Basis;
 use folkmoot_base::units::BodyId;
 
 impl Resolver<'_, '_> {
@@ -21,6 +23,48 @@ impl Resolver<'_, '_> {
             deputy: written.deputy.as_ref().and_then(|name| self.resolve_deputy(id, name, bodies)),
             inactive: written.inactive.inspect(|inactive| self.check_inactivity(&bodies[id.idx()], inactive)),
         }
+    }
+
+    /// Warns of offices that stay empty and special meetings that cannot be called.
+    pub(super) fn check_bylaws_can_be_met(&mut self, seats: &Participants) {
+        if !self.is_fully_parsed {
+            return;
+        }
+        let too_few = |body: &Body, needed: u32| {
+            let is_joined = |group: &&Group| self.shared.applications.iter().any(|(name, _)| *name == group.name);
+            let can_grow = seats.can_grow(body) || seats.groups_of(body).iter().any(is_joined);
+            Some(body.seats(seats.groups)).filter(|there| (1..needed).contains(there) && !can_grow)
+        };
+        let mut warnings = Vec::new();
+        for (at, body) in seats.bodies.iter().enumerate() {
+            let name = &body.name;
+            if let Some(elected) = body.elected.filter(|elected| matches!(elected.weight, None | Some(Basis::PerSeat)))
+                && let (Some(needed), Some(electors)) = (elected.nomination, seats.bodies.get(elected.by.idx()))
+                && let Some(there) = too_few(electors, needed)
+            {
+                let message =
+                    format!("nobody is elected to `{name}`: a candidate needs {needed} supporters among {there} electors");
+                warnings.push((format!("bodies.{name}.elected.nomination"), message, format!("ask for at most {there}")));
+            }
+            if let Some(needed) = body.meets.as_ref().and_then(|meets| meets.convening.special.as_ref()?.members)
+                && let Some(there) = too_few(body, needed)
+            {
+                let table = if at < self.file.bodies.0.len() { "bodies" } else { "cells" };
+                let message = format!("{needed} members can never call a meeting: `{name}` has {there}");
+                warnings.push((format!("{table}.{name}.meets.special.members"), message, format!("ask for at most {there}")));
+            }
+            let Some(limit) = body.eligibility.incompatible.as_ref().filter(|limit| limit.seats_at_most == 1) else { continue };
+            for office in limit.with.iter().map(|id| &seats.bodies[id.idx()]) {
+                let among = &office.eligibility.among;
+                if !among.is_empty() && among.iter().all(|other| limit.with.contains(other)) {
+                    let message =
+                        format!("`{}` stays empty: its `among` requires a second seat, and this rule forbids it", office.name);
+                    let hint = "raise `seats_at_most`, or remove one of the two rules".to_owned();
+                    warnings.push((format!("bodies.{name}.incompatible"), message, hint));
+                }
+            }
+        }
+        warnings.into_iter().for_each(|(path, message, hint)| self.warn(&path, message, hint));
     }
 
     /// Returns the id of another body than `own`; `None`, and an error, if the name is of no such body.
@@ -63,7 +107,7 @@ impl Resolver<'_, '_> {
             self.error_hint(&path, format!("expected elected bodies, found `{name}`, which has no elections"), hint);
         }
         self.check_positive(&most, "seat", Some(limit.seats_at_most), "");
-        if self.problems.len() == errors && limit.seats_at_most as usize >= with.len() {
+        if self.is_fully_parsed && self.problems.len() == errors && limit.seats_at_most as usize >= with.len() {
             let message =
                 format!("expected fewer seats than the {} bodies have for one member, found {}", with.len(), limit.seats_at_most);
             self.error_hint(&path, message, "name more bodies in `with`, or lower `seats_at_most`");

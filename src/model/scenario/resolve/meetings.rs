@@ -32,15 +32,56 @@ impl Resolver<'_, '_> {
             self.warn(&format!("{path}.waivable"), "this key has no effect: there is no notice to waive", "add a `notice`");
         }
         let schedule = self.resolve_schedule(path, meets);
+        self.check_meeting_duties(path, meets, is_elected);
         let every = match (&schedule, meets.every) {
             (_, Some(every)) => self.positive_ticks(&format!("{path}.every"), every),
             (Schedule::Calendar(dates), None) => dates.mean_interval(),
             (_, None) => special.as_ref().map_or(notice, |special| special.notice) + Ticks(1),
         };
         let reconvene = meets.reconvene.as_ref().map(|reconvene| self.resolve_reconvening(path, reconvene, meets));
-        let MeetsFile { attendance, slots, quorum, waivable, seat_lost_after, .. } = *meets;
-        let convening = Convening { schedule, notice, is_notice_waivable: waivable, special, reconvene, seat_lost_after };
+        let MeetsFile {
+            attendance,
+            slots,
+            quorum,
+            waivable: is_notice_waivable,
+            seat_lost_after,
+            counts_vacancies,
+            orders_audit,
+            ..
+        } = *meets;
+        let convening = Convening {
+            schedule,
+            notice,
+            is_notice_waivable,
+            special,
+            reconvene,
+            seat_lost_after,
+            counts_vacancies,
+            orders_audit,
+        };
         Some(Meetings { every, attendance, slots, quorum, convening })
+    }
+
+    /// Checks the keys that need regular meetings, an election or an audit.
+    fn check_meeting_duties(&mut self, path: &str, meets: &MeetsFile, is_elected: bool) {
+        let on_regular = [
+            ("seat_lost_after", meets.seat_lost_after.is_some()),
+            ("orders_audit", meets.orders_audit),
+            ("reconvene.regular_only", meets.reconvene.as_ref().is_some_and(|reconvene| reconvene.regular_only)),
+        ];
+        let is_on_demand = meets.every.is_none() && meets.months.is_none() && meets.special.is_some();
+        for (key, _) in on_regular.into_iter().filter(|(_, is_set)| *is_set && is_on_demand) {
+            let message = format!("expected regular meetings beside `{key}`, found only special ones");
+            self.error_hint(&format!("{path}.{key}"), message, "remove the key, or add `every` or `months`");
+        }
+        if meets.counts_vacancies && !(is_elected && meets.quorum.is_some()) {
+            let message = "expected an elected body with a `quorum` for `counts_vacancies`, found none";
+            self.error_hint(&format!("{path}.counts_vacancies"), message, "add `elected` and `meets.quorum`, or remove the key");
+        }
+        if meets.orders_audit && self.file.audit.is_none() && self.is_fully_parsed {
+            let hint = "add `audit = { every = \"1 year\" }` at the top level, or remove the key";
+            self.warn(&format!("{path}.orders_audit"), "this key has no effect: there is no audit to order", hint);
+        }
     }
 
     pub(super) fn resolve_windows(&mut self, path: &str, windows: &WindowsFile) -> Dates {
@@ -118,6 +159,7 @@ impl Resolver<'_, '_> {
         }
         Reconvening {
             after: self.positive_ticks(&format!("{path}.after"), reconvene.after),
+            is_regular_only: reconvene.regular_only,
             quorum: reconvene.quorum.or(meets.quorum),
         }
     }

@@ -90,13 +90,16 @@ impl Resolver<'_, '_> {
             }
         });
         let certain = if membership.later { 0.0 } else { f64::from(count) } + brought.sum::<f64>() + planted.sum::<f64>();
-        if membership.joins.is_none() && membership.replaced_after.is_none() {
+        let applications = self.shared.applications.iter().filter(|(group, _)| group == name);
+        let applicants = applications.map(|(_, per_day)| per_day * days).reduce(f64::max);
+        if membership.joins.is_none() && membership.replaced_after.is_none() && applicants.is_none() {
             return certain;
         }
         let expected = |rate: Option<Rate>| rate.map_or(0.0, |rate| rate.per_day() * days);
         // Besides turnover, every member may leave or be dismissed once.
         let replaced = membership.replaced_after.map_or(0.0, |_| expected(membership.turnover) + 1.0);
-        let random = expected(membership.joins) + (certain + expected(membership.joins)) * replaced;
+        let newcomers = expected(membership.joins) + applicants.unwrap_or(0.0);
+        let random = newcomers + (certain + newcomers) * replaced;
         certain + random + 6.0 * math::sqrt(random) + 16.0
     }
 }

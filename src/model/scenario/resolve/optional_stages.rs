@@ -36,5 +36,11 @@ impl Resolver<'_, '_> {
                 }
             }
         }
+        let asking = || route.iter().filter(|stage| !stage.guard.only_escalated && stage.mechanism.asks() != Asks::Nothing);
+        if asking().any(|stage| stage.is_skipped_if_urgent) && asking().all(|it| it.is_skipped_if_urgent || it.optional.is_some())
+        {
+            let message = "an emergency can be accepted without anybody being asked";
+            self.warn(&format!("decisions.{kind}.urgent.skips"), message, "keep one stage that decides, such as an `executive`");
+        }
     }
 }

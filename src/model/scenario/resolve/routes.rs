@@ -67,6 +67,7 @@ impl Resolver<'_, '_> {
         self.check_panel_sizes(&seats);
         self.check_electors_have_weight(&seats);
         self.check_body_rounding(&seats);
+        self.check_bylaws_can_be_met(&seats);
         let mut kinds = Vec::new();
         for (name, kind) in &file.decisions.0 {
             let path = format!("decisions.{name}.route");

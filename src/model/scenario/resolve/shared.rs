@@ -10,6 +10,8 @@ pub struct Shared {
     pub changing_seats: Vec<(String, String)>,
     /// The ways in which a dismissal is proposed.
     pub dismissals: Vec<ProposedFile>,
+    /// Groups that a stream admits members to, each with the applications per day in one version.
+    pub applications: Vec<(String, f64)>,
     /// Whether any stream brings ideas.
     pub has_arrivals: bool,
     /// Whether a version other than the first is being resolved.
@@ -30,9 +32,13 @@ impl Shared {
             {
                 shared.dismissals.push(proposed.clone());
             }
+            let streams = || file.proposals.0.iter().map(|(_, stream)| stream);
+            for group in streams().filter_map(|stream| stream.admits.as_ref()) {
+                let admitting = streams().filter(|stream| stream.admits.as_ref() == Some(group));
+                shared.applications.push((group.clone(), admitting.map(|stream| stream.arrivals.per_day()).sum()));
+            }
             let work = file.cells.0.iter().filter_map(|(_, cell)| cell.work.as_ref()).map(|work| work.arrivals);
-            shared.has_arrivals |=
-                work.chain(file.proposals.0.iter().map(|(_, stream)| stream.arrivals)).any(|rate| rate.count > 0.0);
+            shared.has_arrivals |= work.chain(streams().map(|stream| stream.arrivals)).any(|rate| rate.count > 0.0);
         }
         shared
     }

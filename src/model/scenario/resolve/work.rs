@@ -84,6 +84,7 @@ impl Resolver<'_, '_> {
             selective,
             anticipates,
             expels: None,
+            admits: None,
             refills: None,
             done_by: None,
         };
@@ -117,6 +118,7 @@ impl Resolver<'_, '_> {
             risk: stream.risk.0,
             selective: stream.selective,
             anticipates: stream.anticipates,
+            admits: stream.admits.as_ref().map(|group| self.group_id(&format!("{path}.admits"), group)),
             expels: stream.expels.as_ref().map(|body| self.body_id(&format!("{path}.expels"), body)),
         }
     }

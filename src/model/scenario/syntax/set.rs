@@ -38,7 +38,7 @@ pub const SETTINGS: [&str; 16] = [
 ];
 
 /// Controls inside a table that can be absent too, each with the number of words before it in its path.
-const CONTROLS: [(usize, &str); 33] = [
+const CONTROLS: [(usize, &str); 36] = [
     (2, "budget"),
     (1, "reserve"),
     (1, "income"),
@@ -49,6 +49,9 @@ const CONTROLS: [(usize, &str); 33] = [
     (2, "wallet"),
     (2, "instalments"),
     (2, "removal"),
+    (1, "complaints"),
+    (2, "complaints"),
+    (2, "admits"),
     (3, "notice"),
     (3, "special"),
     (3, "reconvene"),

@@ -1,7 +1,8 @@
 //! Describes the controls on money (limits, wallets, reserve, instalments, audits) and the sanctions against members.
 
+use super::amendments::frequency;
 use super::{Chapter, TextRenderer};
-use crate::scenario::{Dismissal, Limit, Sanctions, Timing, Trigger};
+use crate::scenario::{Complaints, Dismissal, Limit, Sanctions, Timing, Trigger};
 use crate::story::words::{decisions, joined, list};
 use folkmoot_base::text::{Prose, counted, exact_part};
 use folkmoot_base::units::{BodyId, KindId, Money, SourceId, Ticks};
@@ -62,7 +63,9 @@ impl TextRenderer<'_> {
                 .and_any(wallet.every.map(|every| format!("the wallet is topped up to that amount every {every}")))
         });
         let removal = body.removal.map(|source| {
-            Prose::of(format!("if one of its members is caught stealing, {}", self.motion_text(source, "remove")))
+            let cause = if body.complaints.is_some() { "caught stealing or is complained of" } else { "caught stealing" };
+            Prose::of(format!("if one of its members is {cause}, {}", self.motion_text(source, "remove")))
+                .and_any(body.complaints.map(complaints_text))
                 .and("that member has no say on the motion and, once removed, stays in the organisation but cannot return to this body")
                 .then(self.time_to_verdict(source))
         });
@@ -91,7 +94,9 @@ impl TextRenderer<'_> {
         let triggers: Vec<String> = sanctions.on.iter().map(trigger).collect();
         let has_inquiry = sanctions.on.contains(&Trigger::Discovery) && sanctions.inquiry.num > 0;
         let opening = Prose::of(format!("a case is opened against a proposer when {}", joined(&triggers, "or when")))
-            .and_if(has_inquiry, "after a discovery, an inquiry may also charge those who supported the theft");
+            .and_if(has_inquiry, "after a discovery, an inquiry may also charge those who supported the theft")
+            .and_if(sanctions.complaints.is_some(), "a complaint also opens a case against a member")
+            .and_any(sanctions.complaints.map(complaints_text));
         let suspension = sanctions.suspend.map(|longest| {
             let until = if sanctions.dismiss.is_some() { "until the verdict but for at most" } else { "for" };
             Prose::of(format!("the accused is suspended at once, {until} {longest}"))
@@ -137,4 +142,9 @@ impl TextRenderer<'_> {
             limit.amount.zip(limit.every).map(|(most, every)| format!("{} in each period of {every}", self.fmt_money(most)));
         format!("at most {}", list(&Vec::from_iter(each.into_iter().chain(total))))
     }
+}
+
+fn complaints_text(Complaints { rate, founded }: Complaints) -> String {
+    let (often, founded) = (frequency(rate.per_day()), exact_part(founded));
+    format!("each member faces a complaint of misconduct other than theft {often}, and {founded} of the complaints are true")
 }

@@ -8,7 +8,7 @@ use folkmoot_base::rules::route::{Decider, Ending, Judge, Next, Stage};
 use folkmoot_base::rules::{Article, Asks};
 use folkmoot_base::text::count;
 use folkmoot_base::text::{Prose, counted, is_plural};
-use folkmoot_base::units::{BodyId, KindId, Money, Weight};
+use folkmoot_base::units::{BodyId, GroupId, KindId, Money, Weight};
 
 impl TextRenderer<'_> {
     /// What holds for every kind of decision.
@@ -51,6 +51,7 @@ impl TextRenderer<'_> {
         let expels = |body| {
             format!("a proposal may expel {}, who then leaves with a proportional share of uncommitted money", self.any_of(body))
         };
+        let admits = |group: GroupId| format!("a proposal may admit one newcomer to the {}", self.scenario.people(group.idx()));
         Prose::of(format!("{who} may make a proposal"))
             .and_if(!kind.moves_money, "a proposal may not ask for money")
             .and_if(
@@ -58,6 +59,7 @@ impl TextRenderer<'_> {
                 "it may divide money among the budgets of the teams",
             )
             .and_any(sources().filter_map(|source| source.expels).map(expels))
+            .and_any(sources().filter_map(|source| source.admits).map(admits))
             .and_any(rule.open_at_most.map(open))
             .and_any(rule.again_after.map(pause))
             .and_any(kind.windows.as_ref().map(super::meetings::windows_clause))
@@ -92,10 +94,13 @@ impl TextRenderer<'_> {
         let queue = |most| format!("this step takes {} at a time; the others wait in order", counted(most, "proposal"));
         let pace = |period| format!("one proposal enters this step every {}; the others wait in order", self.fmt_time(period));
         let office = stage.chair_office.map(|office| self.body_name(office));
+        let deputy = stage.chair_office.and_then(|office| self.scenario.bodies[office.idx()].eligibility.deputy);
+        let stands_in = |deputy| format!("if its holder is absent or takes no side, it passes to {}", self.the_body(deputy));
         let chair = office.or_else(|| stage.chair.map(|chair| self.scenario.people(chair.idx())));
         rule.provisions(&article)
             .then(rule.counts_weight().then(|| rule.weighting().provisions()))
             .and_any(chair.map(|chair| format!("the casting vote belongs to the {chair}")))
+            .and_any(deputy.map(stands_in))
             .and_any(
                 stage
                     .optional

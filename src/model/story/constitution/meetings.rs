@@ -21,22 +21,27 @@ impl TextRenderer<'_> {
         let forfeit = |n| {
             format!(
                 "an elected member who misses {} loses the seat",
-                if n == 1 { "a meeting".to_owned() } else { format!("{} meetings in a row", count(n)) }
+                if n == 1 { "a regular meeting".to_owned() } else { format!("{} regular meetings in a row", count(n)) }
             )
         };
         let waiver = if rules.special.is_some() { "are present, or all ask for the meeting" } else { "are present" };
         Prose::of(held)
             .and(meets.quorum.map_or_else(|| "it has no quorum".to_owned(), quorum))
             .and_any(meets.quorum.map(|_| self.without_quorum(meets)))
+            .and_if(rules.counts_vacancies, "a vacant seat counts as an absent member")
             .and_any(meets.slots.map(slots))
             .and_if(rules.notice > Ticks(0) && meets.are_regular(), notice)
             .and_any(rules.special.as_ref().map(|special| self.special_meetings(special, who)))
             .and_if(rules.is_notice_waivable, format!("notice is waived if all of {who} {waiver}"))
             .and_any(rules.seat_lost_after.map(forfeit))
+            .and_if(
+                rules.orders_audit,
+                "an audit that is due waits until a regular meeting, or a later one with a quorum, orders it",
+            )
     }
 
     fn without_quorum(&self, meets: &Meetings) -> String {
-        let Some(Reconvening { after, quorum }) = meets.convening.reconvene else {
+        let Some(Reconvening { after, quorum, is_regular_only }) = meets.convening.reconvene else {
             return "otherwise its proposals wait for the next meeting".to_owned();
         };
         let needs = match quorum.filter(|quorum| quorum.num > 0) {
@@ -44,7 +49,8 @@ impl TextRenderer<'_> {
             same if same == meets.quorum => "with the same quorum".to_owned(),
             Some(share) => format!("when {} must be present", at_least(share, exact_part)),
         };
-        format!("otherwise it is reconvened once, after {}, {needs}", self.fmt_time(after))
+        let which = if is_regular_only { "is a regular one and has" } else { "has" };
+        format!("otherwise, if it {which} business, it is reconvened once, after {}, {needs}", self.fmt_time(after))
     }
 
     fn special_meetings(&self, special: &SpecialMeetings, who: &str) -> String {

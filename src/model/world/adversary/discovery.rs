@@ -35,9 +35,10 @@ impl World<'_> {
 
     /// Holds the audit that is due, if there is money for it.
     pub(crate) fn hold_due_audit(&mut self) {
-        let Some(audit) = self.scenario.organisation.audit.filter(|audit| self.now.0 > 0 && self.is_due(audit.every)) else {
+        let Some(audit) = self.scenario.organisation.audit else { return };
+        if !self.take_audit_order(self.now.0 > 0 && self.is_due(audit.every)) {
             return;
-        };
+        }
         let thoroughness = audit.share.value() * audit.finds.value();
         let is_nominal = thoroughness <= 0.0 && audit.cost == Money(0);
         if is_nominal || !self.treasury.try_pay_for_audit(audit.cost) {

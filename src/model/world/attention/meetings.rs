@@ -17,6 +17,20 @@ use folkmoot_base::units::{BodyId, PartyId, Ratio, Tick, Ticks};
 pub(in crate::world) struct Agendas {
     pub(super) bodies: Vec<Agenda>,
     roster: Vec<PartyId>,
+    audit: AuditOrder,
+}
+
+/// The progress of an audit that a meeting must order.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+enum AuditOrder {
+    #[default]
+    NotDue,
+    /// It waits for a regular meeting.
+    Due,
+    /// It is business before this body, until a meeting has its quorum.
+    Before(BodyId),
+    /// It is held next morning.
+    Ordered,
 }
 
 /// What waits for one body, and the meetings that are due besides its regular ones.
@@ -50,6 +64,7 @@ impl Agendas {
             agenda.items.reserve(16);
         }
         self.roster.clear();
+        self.audit = AuditOrder::NotDue;
     }
 
     /// Who is at the meeting under way.
@@ -94,19 +109,47 @@ impl World<'_> {
                 self.gather_attendees(id, meets, subject);
                 self.note_attendance(id, subject);
                 let notified_by = regular.and_then(|_| now.0.checked_sub(meets.convening.notice.0)).map(Tick).max(special);
-                self.hold_meeting((id, meets), (regular.is_some() || special.is_some()).then_some(notified_by), reconvened);
+                if regular.is_some()
+                    && meets.convening.orders_audit
+                    && matches!(self.agendas.audit, AuditOrder::Due | AuditOrder::Before(_))
+                {
+                    self.agendas.audit = AuditOrder::Before(id);
+                }
+                let first = (regular.is_some() || special.is_some()).then_some(notified_by);
+                self.hold_meeting((id, meets), regular.is_some(), first, reconvened);
             }
         }
+    }
+
+    /// Returns whether an audit is held this morning: when it falls due, or else after the meeting that must order it.
+    pub(in crate::world) fn take_audit_order(&mut self, falls_due: bool) -> bool {
+        let order = std::mem::take(&mut self.agendas.audit);
+        if !falls_due && order == AuditOrder::NotDue {
+            return false;
+        }
+        let needs_order = self.scenario.bodies.iter().flat_map(|body| &body.meets).any(|meets| meets.convening.orders_audit);
+        let is_held = order == AuditOrder::Ordered || !needs_order;
+        if !is_held {
+            self.agendas.audit = if order == AuditOrder::NotDue { AuditOrder::Due } else { order };
+        }
+        is_held
     }
 
     /// Meetings that fall on the same day are held as one, in which reconvened business keeps its own quorum.
     ///
     /// * `first`: if this is a first attempt, the tick by which its items must have come; `None` inside if nothing can have had notice.
     /// * `second`: the same for a reconvened meeting.
-    fn hold_meeting(&mut self, (id, meets): (BodyId, &Meetings), first: Option<Option<Tick>>, second: Option<Tick>) {
+    fn hold_meeting(
+        &mut self,
+        (id, meets): (BodyId, &Meetings),
+        is_regular: bool,
+        first: Option<Option<Tick>>,
+        second: Option<Tick>,
+    ) {
         let present = u32::try_from(self.agendas.roster.len()).expect("members are counted in u32");
         let still_there = self.seats.members(id).filter(|party| self.parties.active[party.idx()]).count() as u64;
-        let reaches = |quorum: Option<Ratio>| quorum.is_none_or(|quorum| quorum.is_reached_by(u64::from(present), still_there));
+        let base = still_there + if meets.convening.counts_vacancies { self.n_vacant_offices(id) } else { 0 };
+        let reaches = |quorum: Option<Ratio>| quorum.is_none_or(|quorum| quorum.is_reached_by(u64::from(present), base));
         let (rules, is_quorate) = (&meets.convening, first.is_some() && reaches(meets.quorum));
         let second = second.filter(|_| reaches(rules.reconvene.map_or(meets.quorum, |reconvene| reconvene.quorum)));
         let notified_by = first.flatten().filter(|_| is_quorate).max(second);
@@ -115,12 +158,17 @@ impl World<'_> {
             let mut slots = meets.slots.unwrap_or(u32::MAX);
             self.hear_objections(id, &mut slots);
             self.handle_agenda(id, slots, notified_by, rules.is_notice_waivable && u64::from(present) == still_there);
+            if self.agendas.audit == AuditOrder::Before(id) {
+                self.agendas.audit = AuditOrder::Ordered;
+                self.events.push(Event::AuditOrdered(id));
+            }
         }
         self.agendas.bodies[id.idx()].n_canvassed = 0;
-        if let (Some(notified_by), Some(reconvene)) = (first.filter(|_| !is_quorate), rules.reconvene) {
+        let reconvene = rules.reconvene.filter(|reconvene| is_regular || !reconvene.is_regular_only);
+        if let (Some(notified_by), Some(reconvene)) = (first.filter(|_| !is_quorate), reconvene) {
             self.adjourn(id, notified_by, reconvene.after);
         }
-        if rules.seat_lost_after.is_some() {
+        if is_regular && rules.seat_lost_after.is_some() {
             self.count_absences(id);
         }
     }
@@ -135,10 +183,12 @@ impl World<'_> {
         }
     }
 
-    /// Returns whether an objection waits for a body, or an item that came by this tick and has not been taken up.
+    /// Returns whether an objection or an audit waits for a body, or an item that came by this tick and has not been taken up.
     fn has_business(&self, body: BodyId, notified_by: Tick) -> bool {
         let mut stages = self.agendas.bodies[body.idx()].items.iter().map(|slot| self.stage_state(*slot));
-        stages.any(|stage| !stage.tabled && stage.opened <= notified_by) || self.objections.await_meeting_of(body)
+        stages.any(|stage| !stage.tabled && stage.opened <= notified_by)
+            || self.objections.await_meeting_of(body)
+            || self.agendas.audit == AuditOrder::Before(body)
     }
 
     /// Members who are known to miss today's regular meeting of a body; `None` if it has none that takes up a proposal of today.

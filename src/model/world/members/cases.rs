@@ -4,11 +4,11 @@
 
 use crate::event::{Cause, Event, Outcome, Reason};
 use crate::reuse::reusable;
-use crate::scenario::{Dismissal, Sanctions, Trigger};
+use crate::scenario::{Complaints, Dismissal, Sanctions, Trigger};
 use crate::world::World;
 use crate::world::attention::readers::Flags;
 use crate::world::decisions::motions::{Motion, Stance, Subject};
-use folkmoot_base::dice::Purpose;
+use folkmoot_base::dice::{Key, Purpose};
 use folkmoot_base::units::{GroupId, Money, PartyId, ProposalId, Tick, Ticks};
 
 /// Merit of a motion against an insider, and the prior of one against the proposer of a discovered theft; assumed.
@@ -23,6 +23,8 @@ struct Case {
     suspended_until: Option<Tick>,
     /// The motion to dismiss, while it is undecided.
     motion: Option<ProposalId>,
+    /// Whether it was opened over a complaint that is true.
+    is_founded: bool,
 }
 
 /// Open cases, and what will open or follow one.
@@ -133,7 +135,8 @@ impl World<'_> {
 
     /// The morning, after all discoveries: suspensions run out, findings open cases, and recovered money arrives.
     pub(crate) fn update_cases(&mut self) {
-        if !self.cases.has_pending() {
+        let takes_complaints = self.scenario.organisation.sanctions.as_ref().is_some_and(|rules| rules.complaints.is_some());
+        if !self.cases.has_pending() && !takes_complaints {
             return;
         }
         let mut have_seats_changed = self.end_suspensions();
@@ -192,7 +195,7 @@ impl World<'_> {
         for (accused, proposal, cause) in findings.drain(..).filter(|(party, ..)| self.parties.active[party.idx()]) {
             match self.cases.open.iter().find(|case| case.accused == accused) {
                 None => {
-                    self.cases.open.push(Case { accused, suspended_until: None, motion: None });
+                    self.cases.open.push(Case { accused, suspended_until: None, motion: None, is_founded: false });
                     self.events.push(Event::Charged(accused, proposal, cause));
                 }
                 Some(Case { motion: Some(motion), .. }) if cause == Cause::Discovery => {
@@ -203,6 +206,7 @@ impl World<'_> {
             }
         }
         self.cases.findings = findings;
+        sanctions.complaints.into_iter().for_each(|rule| self.open_cases_on_complaints(rule));
         // All are suspended before any motion is brought, so that none of them brings one.
         for at in n_before..self.cases.open.len() {
             let accused = self.cases.open[at].accused;
@@ -216,22 +220,35 @@ impl World<'_> {
         }
         if let Some(Dismissal::Proposed(source)) = sanctions.dismiss {
             for at in n_before..self.cases.open.len() {
-                let accused = self.cases.open[at].accused;
+                let Case { accused, is_founded, .. } = self.cases.open[at];
                 self.withdraw_from_open_stages(accused, |state| {
                     matches!(state.motion, Some(Motion { subject: Subject::Dismissal(_), .. }))
                 });
                 self.cases.open[at].motion =
-                    self.submit_motion(source, self.motion_against(accused, Subject::Dismissal(accused)));
+                    self.submit_motion(source, self.motion_against(accused, Subject::Dismissal(accused), is_founded));
             }
         }
         self.cases.open.len() > n_before
     }
 
-    pub(super) fn motion_against(&self, accused: PartyId, subject: Subject) -> Motion {
+    fn open_cases_on_complaints(&mut self, rule: Complaints) {
+        for accused in (0..self.parties.active.len()).map(PartyId::at) {
+            if self.parties.active[accused.idx()]
+                && let Some(is_founded) = self.draw_complaint(accused, rule, Key::NONE)
+                && !self.cases.is_charged(accused)
+            {
+                self.cases.open.push(Case { accused, suspended_until: None, motion: None, is_founded });
+                self.events.push(Event::Complaint(accused, None));
+            }
+        }
+    }
+
+    /// * `is_founded`: whether the motion follows a complaint that is true.
+    pub(super) fn motion_against(&self, accused: PartyId, subject: Subject, is_founded: bool) -> Motion {
         let is_guilty = self.is_guilty(accused);
         Motion {
             subject,
-            merit: if is_guilty { GUILT_MERIT } else { -GUILT_MERIT },
+            merit: if is_guilty || is_founded { GUILT_MERIT } else { -GUILT_MERIT },
             prior: if self.adversary.is_exposed(accused) { GUILT_MERIT } else { 0.0 },
             insiders: if !is_guilty && self.adversary.accuses() { Stance::Support } else { Stance::Oppose },
         }

@@ -15,7 +15,7 @@ struct Office {
     /// When the current term ends; `None` before the first, and after a recall.
     term_ends: Option<Tick>,
     next_election: Tick,
-    /// Meetings in a row that the holder has missed, where that can cost the seat.
+    /// Regular meetings in a row that the holder has missed, where that can cost the seat.
     n_missed: u32,
 }
 
@@ -121,6 +121,13 @@ impl<'s> World<'s> {
     /// Returns the number of a body's seats that are filled today.
     pub(in crate::world) fn n_open_offices(&self, body: BodyId) -> u32 {
         self.elected_seats.offices[body.idx()].iter().map(|office| u32::from(office.next_election <= self.now)).sum()
+    }
+
+    /// Returns the number of a body's elected seats in which nobody can act.
+    pub(in crate::world) fn n_vacant_offices(&self, body: BodyId) -> u64 {
+        let holders = self.elected_seats.offices[body.idx()].iter().filter_map(|office| office.holder);
+        let n_acting = holders.filter(|party| self.parties.active[party.idx()] && !self.cases.is_suspended(*party)).count();
+        self.scenario.bodies[body.idx()].elected.map_or(0, |elected| u64::from(elected.seats) - n_acting as u64)
     }
 
     /// Whether the party on a chair of an elected body may stand in today's election.
@@ -231,7 +238,7 @@ impl<'s> World<'s> {
         ex_officio.for_each(|p| seats.set_held(body, PartyId::at(p), true));
     }
 
-    /// Notes which elected members are missing from the meeting under way. One who is suspended is excused.
+    /// Notes which elected members are missing from the regular meeting under way. One who is suspended is excused.
     pub(in crate::world) fn count_absences(&mut self, body: BodyId) {
         for office in &mut self.elected_seats.offices[body.idx()] {
             let is_missing = |party: PartyId| !self.agendas.present().contains(&party) && !self.cases.is_suspended(party);

@@ -2,6 +2,7 @@
 
 pub(super) mod activity;
 pub(super) mod cases;
+mod complaints;
 pub(super) mod delegated_votes;
 pub(super) mod drawn_panels;
 pub(super) mod elections;

@@ -1,4 +1,4 @@
-//! The removal of one member from a body, by a motion that follows the discovery of a theft.
+//! The removal of one member from a body, by a motion that follows the discovery of a theft or a complaint.
 
 use crate::event::{Event, Outcome};
 use crate::reuse::reusable;
@@ -33,18 +33,42 @@ impl World<'_> {
         self.removals.exposed_today.push(party);
     }
 
-    /// Brings a motion against each member exposed this morning, for each office from which it can be removed.
+    /// Brings a motion against each member exposed or complained of this morning, for each office from which it can be removed.
     pub(crate) fn bring_removal_motions(&mut self) {
         while let Some(party) = self.removals.exposed_today.pop() {
-            for (at, rules) in self.scenario.bodies.iter().enumerate() {
-                let body = BodyId::at(at);
-                let is_pending = || self.removals.pending.iter().any(|pending| (pending.0, pending.1) == (party, body));
-                if let Some(source) = rules.removal.filter(|_| self.holds_office(party, body) && !is_pending()) {
-                    let motion = self.submit_motion(source, self.motion_against(party, Subject::Removal(party, body)));
-                    self.removals.pending.extend(motion.map(|motion| (party, body, motion)));
+            for body in (0..self.scenario.bodies.len()).map(BodyId::at) {
+                if self.can_move_removal(party, body) {
+                    self.move_removal(party, body, false);
                 }
             }
         }
+        for (at, rules) in self.scenario.bodies.iter().enumerate() {
+            let (body, Some(rule)) = (BodyId::at(at), rules.complaints) else { continue };
+            for run in 0..self.seats.runs(body).len() {
+                let (first_seat, parties) = (self.seats.runs(body)[run].seat, self.seats.runs(body)[run].parties());
+                for (seat, party) in (first_seat..).zip(parties.map(PartyId::at)) {
+                    if self.seats.is_held(body, seat)
+                        && let Some(is_founded) = self.draw_complaint(party, rule, rules.key)
+                        && self.can_move_removal(party, body)
+                    {
+                        self.events.push(Event::Complaint(party, Some(body)));
+                        self.move_removal(party, body, is_founded);
+                    }
+                }
+            }
+        }
+    }
+
+    /// Returns whether a party holds a seat from which it can be removed, and no motion for that is open.
+    fn can_move_removal(&self, party: PartyId, body: BodyId) -> bool {
+        let is_pending = || self.removals.pending.iter().any(|pending| (pending.0, pending.1) == (party, body));
+        self.scenario.bodies[body.idx()].removal.is_some() && self.holds_office(party, body) && !is_pending()
+    }
+
+    fn move_removal(&mut self, party: PartyId, body: BodyId, is_founded: bool) {
+        let Some(source) = self.scenario.bodies[body.idx()].removal else { return };
+        let motion = self.submit_motion(source, self.motion_against(party, Subject::Removal(party, body), is_founded));
+        self.removals.pending.extend(motion.map(|motion| (party, body, motion)));
     }
 
     /// Carries out the motions that were decided today, and drops those against members who have left.

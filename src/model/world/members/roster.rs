@@ -29,7 +29,8 @@ struct GroupRoll {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Due {
     Departure(PartyId),
-    Replacement(GroupId),
+    /// A successor, or an applicant who was admitted.
+    Newcomer(GroupId),
     /// A newcomer's waiting time for a body is over.
     Seat(PartyId, BodyId),
 }
@@ -137,9 +138,9 @@ impl World<'_> {
                     self.leave_at_once(party, Reason::Turnover);
                     self.roster.have_seats_changed |= self.has_any_seat(party, Tick::NEVER);
                 }
-                Due::Replacement(group) if self.is_group_there(group) => _ = self.admit_newcomer(group),
+                Due::Newcomer(group) if self.is_group_there(group) => _ = self.admit_newcomer(group),
                 Due::Seat(party, body) => self.roster.have_seats_changed |= self.is_seat_granted(party, body, self.now),
-                Due::Departure(_) | Due::Replacement(_) => {}
+                Due::Departure(_) | Due::Newcomer(_) => {}
             }
         }
         for at in 0..self.roster.rolls.len() {
@@ -223,8 +224,13 @@ impl World<'_> {
     pub(super) fn schedule_replacement(&mut self, party: PartyId) {
         let group = self.parties.group[party.idx()];
         if let Some(wait) = self.root.groups[group.idx()].membership.replaced_after {
-            self.roster.schedule(self.now + wait.ticks(self.root.clock), Due::Replacement(group));
+            self.roster.schedule(self.now + wait.ticks(self.root.clock), Due::Newcomer(group));
         }
+    }
+
+    /// An application has been accepted: the newcomer joins next morning.
+    pub(in crate::world) fn schedule_admission(&mut self, group: GroupId) {
+        self.roster.schedule(self.now + Ticks(1), Due::Newcomer(group));
     }
 
     /// Counts the labour that those who are there lend to each cell.

@@ -217,7 +217,9 @@ impl Seats {
 
     fn weigh_row(&mut self, scenario: &Scenario, at: usize, electorate: Electorate, parties: &Parties) {
         let Electorate { body, weighting, is_alone, chair, chair_office } = electorate;
-        let officer = chair_office.map(|office| self.members(office).find(|party| parties.active[party.idx()]));
+        let holder = |office| self.members(office).find(|party| parties.active[party.idx()]);
+        let officer = chair_office.map(holder);
+        let deputy = chair_office.and_then(|office| scenario.bodies[office.idx()].eligibility.deputy).and_then(holder);
         let roll = BodySeats::for_body(&self.seat_runs_by_body, &self.is_vacant, body, &parties.active);
         let table = self.snapshots.draft(roll.seat_runs);
         fill_seat_weights(table, roll, weighting, (parties, scenario.per_hundredth));
@@ -226,12 +228,12 @@ impl Seats {
         }
         let total: Weight = table.all().iter().copied().sum();
         table.all().iter_mut().for_each(|weight| *weight = weighting.capped(*weight, total));
-        let chair = match officer {
-            Some(officer) => roll.seats().filter_map(|(.., holder)| holder).find(|p| Some(PartyId::at(*p)) == officer),
-            None => chair.and_then(|group| roll.first_holder(group)),
-        };
-        if let Some(chair) = chair {
-            table.of_mut(chair..chair + 1)[0] += Vote::CASTING_WEIGHT;
+        let seated = |party: PartyId| roll.seats().filter_map(|(.., holder)| holder).find(|p| *p == party.idx());
+        let chair = officer.map_or_else(|| chair.and_then(|group| roll.first_holder(group)), |officer| officer.and_then(seated));
+        // A deputy gets one unit and the chair a second, so the deputy's decides only a tie in which the chair takes no side.
+        let deputy = deputy.and_then(seated).filter(|deputy| Some(*deputy) != chair);
+        for p in [chair, deputy, deputy.and(chair)].into_iter().flatten() {
+            table.of_mut(p..p + 1)[0] += Vote::CASTING_WEIGHT;
         }
         let row = &mut self.stage_rows[at];
         row.body = body;

@@ -32,6 +32,9 @@ impl World<'_> {
                 self.proposals.delivered[row] = self.proposals.merit[row] + gain;
                 self.sentiment.stir();
                 self.finalize_proposal(proposal, Outcome::Executed);
+                if let Some(group) = self.scenario.sources[self.proposals.source[row].idx()].admits {
+                    self.schedule_admission(group);
+                }
                 if let Some(body) = self.scenario.sources[self.proposals.source[row].idx()].expels {
                     self.expel_farthest_member(body, self.proposals.proposer[row]);
                 }
