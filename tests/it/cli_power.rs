@@ -467,7 +467,7 @@ fn every_rule_of_a_scenario_is_told_as_a_game() {
     let place = Place::new();
     place.write("every_rule.toml", EVERY_RULE);
     place.says(&["every_rule.toml"], &expect![[r#"
-        Formal power has no value: no proposal can pass, or it was not measured.
+        Formal power has no value: no proposal could pass in any run.
         every_rule
         Who could turn what?
 

@@ -23,6 +23,7 @@ fn events(scenario: &Scenario) -> Vec<String> {
 
 /// A setting may stay unsaid only where the engine ignores it. Each is tried once for every value and rule that it is shipped with.
 #[test]
+#[ignore = "slow: `.ci/run full` runs it"]
 fn every_setting_of_the_law_shows_in_the_text() {
     const LAW: [&str; 8] = ["bodies", "decisions", "exit", "protest", "reputation", "judging", "meets", "tranches"];
     const BEHAVIOUR: [&str; 3] = ["attendance", "margin", "kind"];
@@ -173,6 +174,7 @@ fn a_figure_comes_with_what_it_rests_on() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run full` runs it"]
 fn sampled_power_is_told_no_more_finely_than_it_is_known() {
     assert!(said("explain @partnership.toml @token_vote.toml").contains("holders, from 0 % to about 100 %"));
     assert!(said("power @token_vote.toml").contains("too uncertain"));

@@ -108,6 +108,15 @@ fn a_group_swings_a_round_or_a_joint_ballot_only_with_its_votes() {
 }
 
 #[test]
+fn a_stage_after_which_all_ways_meet_swings_nothing() {
+    let last = r#"{ name = "chair", executive = { body = "office" } }"#;
+    let advice = VOTE.replace("vote =", r#"on_block = { escalate = "chair" }, on_lapse = { escalate = "chair" }, vote ="#);
+    let swung = |first| balance(&scenario(&[first, last], &[]), 3).groups[2].decisions_swung;
+    assert!(swung(VOTE) > Some(0.0));
+    assert_eq!(swung(&advice), Some(0.0));
+}
+
+#[test]
 fn what_a_worker_remembers_of_other_runs_changes_no_value() {
     let (scenario, stop) = (Scenario::load("scenarios/funder_control.toml").expect("a shipped scenario"), AtomicBool::new(false));
     let mut worker = Worker::new(&scenario, &stop);

@@ -689,6 +689,7 @@ fn said(panic: &(dyn std::any::Any + Send)) -> String {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run full` runs it"]
 fn random_valid_scenarios_are_reviewed_with_a_place_and_a_mend() {
     let file = tempfile::NamedTempFile::new().expect("a file can be made");
     for number in 0..40 {

@@ -51,7 +51,8 @@ pub fn render_report(scenario: &Scenario, report: &PowerReport) -> String {
         Some(balance) => {
             let runs = count(report.replicates as usize, "run", "runs");
             let (table, legend) = (balance_text::render_table(balance), wrapped(balance_text::LEGEND, ""));
-            format!("\nBALANCE OF POWER\nMeans of {runs}, seed {}.\n{table}{legend}\n", scenario.seed)
+            let attack = balance_text::render_attack_notice(scenario);
+            format!("\nBALANCE OF POWER\nMeans of {runs}, seed {}.\n{attack}{table}{legend}\n", scenario.seed)
         }
         None => "No run is simulated; `--replicates N` adds the balance of power.\n".to_owned(),
     };

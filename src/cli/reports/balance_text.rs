@@ -3,6 +3,8 @@
 use crate::cli::number_format::{aligned_table, more_line};
 use crate::cli::trace_text::wrapped;
 use crate::metrics::{GroupBalance, PowerBalance};
+use crate::scenario::Scenario;
+use crate::story::plan_in_words;
 use crate::text::message_line;
 use folkmoot_base::format::whole_percent;
 
@@ -16,6 +18,12 @@ pub const LEGEND: &str = "Formal power is what the rules give a group, weighted 
 /// Renders the sentence on who holds most formal power.
 pub fn render_headline(balance: &PowerBalance) -> String {
     wrapped(&message_line(&balance.headline()), "")
+}
+
+/// Renders the notice that the runs include an attack; nothing if they do not.
+pub fn render_attack_notice(scenario: &Scenario) -> String {
+    let notice = |(who, _)| format!("These runs include an attack by {who}; `--honest` leaves it out.");
+    plan_in_words(scenario).map(notice).map_or_else(String::new, |notice| wrapped(&message_line(&notice), ""))
 }
 
 /// Renders a row for each group; of very many, for those with most power or money.

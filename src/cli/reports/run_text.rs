@@ -8,7 +8,7 @@ use crate::cli::stage_table;
 use crate::cli::trace_text::wrapped;
 use crate::experiment::RunResults;
 use crate::folder::Finding;
-use crate::metrics::{Column, NET_LOSS, Topic, Unit, control_metrics};
+use crate::metrics::{Column, NET_LOSS, Topic, Unit, control_metrics, is_formal_power};
 use crate::report::RunReport;
 use crate::scenario::Scenario;
 use crate::stats::{Interval, Method, Summary};
@@ -25,6 +25,8 @@ const CAUSE_BREAKDOWNS: [(&str, &str, [(&str, &str); 3]); 2] = [
     ),
 ];
 
+const WITHOUT_POWER: &str = "This folder is older than the measures of power; `--force` simulates it again with them.";
+
 /// Renders the summary with the headline metrics, or `all` organisation-wide ones. `again` is the command that reproduces it.
 pub fn render(report: &RunReport, scenario: &Scenario, again: &str, all: bool) -> String {
     let finished = report.results;
@@ -32,7 +34,9 @@ pub fn render(report: &RunReport, scenario: &Scenario, again: &str, all: bool) -
     if !scenario.question.is_empty() {
         text += &format!("{}\n", scenario.question);
     }
-    text += &format!("\n{}{}", balance_text::render_headline(&report.power_balance), describe_throughput(&finished.findings));
+    let has_power = finished.findings.iter().any(|finding| is_formal_power(&finding.metric.id));
+    let headline = if has_power { balance_text::render_headline(&report.power_balance) } else { wrapped(WITHOUT_POWER, "") };
+    text += &format!("\n{headline}{}{}", describe_throughput(&finished.findings), balance_text::render_attack_notice(scenario));
     let controls = control_metrics([scenario]);
     if !scenario.without.is_empty() {
         text += &format!(
@@ -54,7 +58,7 @@ pub fn render(report: &RunReport, scenario: &Scenario, again: &str, all: bool) -
     let shown = plain.clone().filter(|finding| all || first(&finding.metric));
     let rows = shown.clone().map(|finding| (finding.metric.topic, metric_row(finding, finished, &scenario.currency)));
     let balance = format!("{}{}\n", balance_text::render_table(&report.power_balance), wrapped(balance_text::LEGEND, "  "));
-    text += &group_by_question(rows.collect(), &balance);
+    text += &group_by_question(rows.collect(), if has_power { &balance } else { "" });
     text += &render_timeline(scenario, report);
     text += &render_recovery(scenario, report.recovery);
     text += &stage_table::render(scenario, report);

@@ -4,7 +4,8 @@ use super::Pivots;
 use crate::event::Event;
 use crate::scenario::Scenario;
 use crate::world::World;
-use folkmoot_base::units::share_of;
+use folkmoot_base::rules::route::{Ending, Step, advance};
+use folkmoot_base::units::{ProposalId, StageId, share_of};
 
 /// One group in one run.
 #[derive(Clone, Copy, Debug, Default)]
@@ -27,8 +28,10 @@ pub struct Groups {
     pub rows: Vec<GroupRecord>,
     /// Decisions in which each was decisive, acting as one.
     pub decisive: Pivots,
-    /// The same, with the proposals that are decided together.
+    /// The same, with the proposals that are decided together, and without the stages after which all ways meet again.
     pub(super) swung: Pivots,
+    /// The groups that were decisive in the stage that is about to end.
+    decisive_in_stage: Vec<usize>,
     /// Reporting dates after the warm-up.
     n_reporting_dates: f64,
     fair_power_shares: Vec<f64>,
@@ -38,8 +41,15 @@ impl Groups {
     /// Nothing seen yet, for runs of this scenario.
     pub fn new(scenario: &Scenario) -> Groups {
         let rows = vec![GroupRecord::default(); scenario.groups.len()];
-        let (decisive, swung) = Default::default();
-        Groups { rows, decisive, swung, n_reporting_dates: 0.0, fair_power_shares: Groups::fair_split(scenario) }
+        let (decisive, swung, decisive_in_stage) = Default::default();
+        Groups {
+            rows,
+            decisive,
+            swung,
+            decisive_in_stage,
+            n_reporting_dates: 0.0,
+            fair_power_shares: Groups::fair_split(scenario),
+        }
     }
 
     /// The split of power that the scenario calls fair, by group, sum 1; equal shares unless it says otherwise.
@@ -54,7 +64,11 @@ impl Groups {
         match *event {
             Event::GroupDecisive(group, proposal) => {
                 self.decisive.note(group.idx(), proposal);
-                self.swung.note(group.idx(), proposal);
+                self.decisive_in_stage.push(group.idx());
+            }
+            Event::StageEnded(proposal, stage, _) if !self.decisive_in_stage.is_empty() => {
+                let matters = !has_one_way_out(world, proposal, stage);
+                self.decisive_in_stage.drain(..).filter(|_| matters).for_each(|group| self.swung.note(group, proposal));
             }
             Event::Decided(proposal, _) => {
                 self.decisive.decide(proposal, counts);
@@ -102,6 +116,16 @@ impl Groups {
         let row = &self.rows[group];
         row.dependency.and_then(|_| share_of(row.dependency_sum, self.n_reporting_dates))
     }
+}
+
+/// Returns whether a proposal enters the same stage next, however this one ends.
+fn has_one_way_out(world: &World, proposal: ProposalId, stage: StageId) -> bool {
+    let next = |ending| match advance(world.route_of(proposal), stage, ending, world.proposals().cost()[proposal.idx()], 0) {
+        Step::Enter(next) | Step::Escalate(next) => Some(next),
+        _ => None,
+    };
+    let [pass, block, lapse] = Ending::ALL.map(next);
+    pass.is_some() && pass == block && pass == lapse
 }
 
 /// Total-variation distance between the shares of `decisive` and `fair`: half the sum of their differences, 0 to 1. `None` where

@@ -226,9 +226,11 @@ instalments = { count = 2, every = "30 days" }
 
     #[test]
     fn every_example_may_stand_where_it_is_shown() {
+        let mut wrong = Vec::new();
         for (pattern, value) in EXAMPLE_VALUES {
             let stage = |word: &str| EXAMPLE_VALUES.iter().find(|(pattern, _)| *pattern == format!("decisions.*.route.*.{word}"));
-            let word = pattern.split('.').nth(4).filter(|word| !["when", "on_block", "recuse"].contains(word)).unwrap_or("vote");
+            let word = pattern.strip_prefix("decisions.*.route.*.").and_then(|rest| rest.split('.').next());
+            let word = word.filter(|word| !["when", "on_block", "recuse"].contains(word)).unwrap_or("vote");
             let text = format!("{PLACE}{word} = {}\n", stage(word).expect("every stage that has keys here has an example").1);
             let name = |section: &str| match section {
                 "people" => "partners",
@@ -242,7 +244,8 @@ instalments = { count = 2, every = "30 days" }
             let path = pattern.replacen('*', name(section), 1).replace('*', "0");
             let text = if pattern == "people.*.members" { text.replace("count     = 3\n", "") } else { text };
             let read = Scenario::parse_with("proof", &text, &[(path.clone(), value.to_owned())]);
-            read.unwrap_or_else(|problems| panic!("{path} = {value}\n{problems}"));
+            wrong.extend(read.err().map(|problems| format!("{path} = {value}\n{problems}")));
         }
+        assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     }
 }
