@@ -199,6 +199,10 @@ pledge    = 1_000
 kind  = "stakeholder_group"
 meets = { every = "30 days", quorum = "50%" }
 elected = { by = "makers", seats = 3, term = "1 year" }
+removal = { body = "board", kind = "operational" }
+
+[sanctions]
+dismiss = { proposed = { body = "board", kind = "operational" } }
 
 [cells.makers]
 members = 5
