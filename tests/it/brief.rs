@@ -104,7 +104,7 @@ fn other_assumptions_are_judged_by_the_same_priority_and_one_that_removes_a_lead
     assert!(winners.len() > 20 && winners.iter().all(|(best, row)| **best == 1 && row.starts_with("delay_")), "{winners:?}");
     assert_eq!(json["sensitivity"]["reversals"], json!([]));
     let sure = text(&json["page"]["sure"]);
-    assert!(sure.contains("none changed the choice. If ") && sure.contains(", both deliver about the same"), "{sure}");
+    assert!(sure.contains("none changed the choice. If ") && sure.contains(", both options deliver about the same"), "{sure}");
 }
 
 #[test]

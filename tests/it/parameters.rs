@@ -25,7 +25,8 @@ const STILL: &[(&str, &str, &str)] = &[
     ("Veto.at_least_of_cast", "0.5", "`above_of_cast` with the tie on the other side; the rule's own tests hold both"),
 ];
 
-/// Every shipped scenario, small ones first, then one with every key of changes; experiments and what is there to be timed are left out.
+/// Every shipped scenario, small ones first, then one with every key of changes and one with those of bylaws; experiments,
+/// benchmarks and the rest of the library are left out.
 fn shipped() -> Vec<PathBuf> {
     let folders = ["scenarios/mechanisms", "scenarios/parts", "scenarios"];
     let mut paths: Vec<PathBuf> = Vec::new();
@@ -36,7 +37,7 @@ fn shipped() -> Vec<PathBuf> {
         here.sort();
         paths.extend(here);
     }
-    paths.push(crate::evolution::EVERY_KEY.into());
+    paths.extend([crate::evolution::EVERY_KEY, "scenarios/library/organisations/hypha.toml"].map(PathBuf::from));
     paths
 }
 

@@ -1,6 +1,8 @@
 //! The three measures of power: their values in closed form, and their equality across commands.
+#![cfg(unix)]
 
-use crate::cli::{Place, code, stderr};
+use crate::cli::{code, stderr};
+use crate::help_examples::shell;
 use folkmoot::experiment::measure_power;
 use folkmoot::metrics::PowerBalance;
 use folkmoot::runs::Worker;
@@ -138,15 +140,16 @@ fn shares(balance: &Value, path: &Path) -> Vec<Option<f64>> {
 
 /// Asserts that the commands report the same balance of power for a scenario.
 fn assert_commands_agree(path: &Path, with_brief: bool) {
-    let (place, file) = (Place::new().with_plots("none"), std::path::absolute(path).expect("a path"));
+    let (place, file) = (tempfile::tempdir().expect("a folder can be made"), std::path::absolute(path).expect("a path"));
     let file = file.to_str().expect("a plain path");
     let json = |args: &[&str]| {
-        let output = place.folkmoot(&[args, &["--json"]].concat());
+        let output = shell(&format!("FOLKMOOT_BROWSER=none folkmoot '{}' --json", args.join("' '")), place.path());
         assert_eq!(code(&output), 0, "{args:?}: {}", stderr(&output));
         serde_json::from_slice::<Value>(&output.stdout).expect("it is JSON")
     };
     let (n, twin) = (if with_brief { "20" } else { "3" }, "twin:title=\"Twin\"");
-    let expected = shares(&json(&["run", file, "--replicates", n, "--set", "without=[]"])["power_balance"], path);
+    let expected =
+        shares(&json(&["run", file, "--replicates", n, "--set", "without=[]", "--plots", "none"])["power_balance"], path);
     let mut others = vec![
         json(&["power", file, "--replicates", n])["power_balance"].take(),
         json(&["compare", file, "--with", twin, "--replicates", n])["scenarios"][0]["power_balance"].take(),

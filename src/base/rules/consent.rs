@@ -134,7 +134,7 @@ impl Rule for Consent {
             _ if article.is_own_cell => "each team decides for itself".to_owned(),
             _ if !article.is_final => format!("{who} must agree{meeting}{silent}"),
             // Whoever is away from a meeting has no objection there.
-            0 | 1 if !meeting.is_empty() => format!("{who} can stop it{meeting}; one objection is enough"),
+            0 | 1 if !meeting.is_empty() => format!("a request passes unless anybody among {who} objects{meeting}"),
             many if !meeting.is_empty() => format!("{who} can stop it{meeting}; it takes {}", counted(many, "objection")),
             0 | 1 if self.has_grounds() => format!("{who} can stop it on agreed grounds; one objection is enough"),
             0 | 1 => format!("{who} must all agree{silent}"),

@@ -124,14 +124,13 @@ pub fn describe_priorities(context: &Context) -> String {
     let advice: Vec<String> = distinct(others.iter().filter_map(|(_, winner)| *winner)).into_iter().map(advice).collect();
     let outcome = match (advice.is_empty(), others.is_empty()) {
         (false, _) => advice.join(" "),
-        (true, true) if context.trials.shortlist(own).unworkable.len() + 1 == context.trials.sets() => String::new(),
         (true, true) => "No other order changes the answer.".to_owned(),
         (true, false) => "Some other orders give a tie.".to_owned(),
     };
-    format!("{} Our priorities, in order: {}. {outcome}", describe_unworkable(context), own.join(", ")).trim_end().to_owned()
+    format!("{} Our priorities, in order: {}. {outcome}", describe_unworkable(context), own.join(", "))
 }
 
-/// Names the rule sets that are out before any priority applies, or else states that condition.
+/// Names the rule sets that are out before any priority applies, or else says that none is.
 fn describe_unworkable(context: &Context) -> String {
     let unworkable = context.trials.shortlist(context.trials.priorities()).unworkable;
     let sentence = |same: &[(usize, Row)]| {
@@ -141,5 +140,5 @@ fn describe_unworkable(context: &Context) -> String {
     };
     let sentences =
         unworkable.chunk_by(|one, other| one.1 == other.1).map(sentence).reduce(|one, other| format!("{one} {other}"));
-    sentences.unwrap_or_else(|| "Rules that stall or halve the value would be out.".to_owned())
+    sentences.unwrap_or_else(|| "No option stalls or falls far behind in value.".to_owned())
 }

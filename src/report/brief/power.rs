@@ -54,7 +54,8 @@ pub fn power_chart(context: &Context) -> Power {
         finding: context.balances[context.best].headline(),
         columns: PowerBalance::LABELS[..N_COLUMNS].iter().map(|label| (*label).to_owned()).collect(),
         sets: context.balances.iter().map(rows).collect(),
-        note: "A group swings a decision that would go differently without it.".to_owned(),
+        note: "Decisions swung would go differently without the group. When others stay away, even a small vote can swing one."
+            .to_owned(),
     }
 }
 
@@ -64,8 +65,10 @@ fn strongest<'c>(context: &'c Context, set: usize) -> Option<(&'c GroupBalance, 
 
 /// Names the most powerful group under a rule set, with its share; empty if formal power has no value.
 pub fn describe_strongest(context: &Context, set: usize) -> String {
-    strongest(context, set)
-        .map_or_else(String::new, |(group, share)| format!("top group: {}, {}", group.name, whole_percent(share)))
+    strongest(context, set).map_or_else(String::new, |(group, share)| match group.members {
+        1 => format!("the {}", group.name),
+        _ => format!("the {} together: {}", group.name, whole_percent(share)),
+    })
 }
 
 /// Warns if several members together hold most formal power under the recommendation, which the top member's share hides.

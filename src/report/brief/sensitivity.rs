@@ -118,7 +118,7 @@ fn lost_leads(context: &Context) -> Vec<(String, LostLead)> {
 fn describe_case(context: &Context, case: &str, leads: &[LostLead]) -> String {
     let outcomes = words::list(&Vec::from_iter(leads.iter().map(|lead| describe_lost_lead(context, *lead))));
     let removes = |step: &Reply| step.lost_leads.iter().any(|lost| leads.iter().any(|lead| lead.criterion == lost.criterion));
-    let which = if leads.len() == 1 { "that lead" } else { "such a lead" };
+    let which = if leads.len() == 1 { "that advantage" } else { "an advantage" };
     let others = match context.brief.asked.iter().filter(|asked| asked.steps.iter().any(removes)).count() {
         0 | 1 => String::new(),
         2 => format!("; one other assumption also removes {which}"),
@@ -129,8 +129,8 @@ fn describe_case(context: &Context, case: &str, leads: &[LostLead]) -> String {
 
 fn describe_lost_lead(context: &Context, LostLead { criterion, is_reversed }: LostLead) -> String {
     let [same, better] = match criterion {
-        Row::Value => ["both deliver about the same", "delivers more"],
-        Row::Taken => ["both lose about the same", "loses less"],
+        Row::Value => ["both options deliver about the same", "delivers more"],
+        Row::Taken => ["both options lose about as much money", "loses less"],
         Row::Wait | Row::Long => ["both take about as long", "is faster"],
         _ => {
             let label = criteria::label(context, criterion).0.to_lowercase();
