@@ -65,6 +65,8 @@ fn encode_png(tree: &Tree) -> Result<Vec<u8>, png::EncodingError> {
     encoder.set_color(png::ColorType::Rgb);
     encoder.set_depth(png::BitDepth::Eight);
     encoder.set_compression(png::Compression::Fast);
+    // Most rows repeat the one above, so trying every filter on every row gains little.
+    encoder.set_filter(png::Filter::Up);
     let mut writer = encoder.write_header()?;
     let mut rows = writer.stream_writer()?;
     for top in (0..height).step_by(STRIP_HEIGHT as usize) {
