@@ -41,7 +41,7 @@ pub use member_record::Society;
 pub use power_measures::{GroupBalance, PowerBalance, is_formal_power};
 pub use proposal_history::History;
 pub use record::Record;
-pub use role_counts::Pivots;
+pub use role_counts::{Pivots, needs_pivots};
 pub use stages::{StageCounts, StageLedger, StageTotals};
 pub use timeline::{BEGAN_DAY_OF, Milestone, timeline};
 pub use weights::Weights;

@@ -12,6 +12,14 @@ pub fn tells_parts(scenario: &Scenario) -> bool {
     stages().any(alone) || !stages().any(|stage| stage.mechanism.is_joint())
 }
 
+/// Returns whether a metric reads who was decisive, so that [`Simulation::without_pivots`](crate::engine::Simulation::without_pivots)
+/// would change its value.
+pub fn needs_pivots(id: &str, scenario: &Scenario) -> bool {
+    let by_control = |(.., rules): (_, _, &Scenario)| rules.organisation.captured.by_control.is_some();
+    ["decisive_share_", "swung_share_", "could_flip_share_", "power_imbalance"].iter().any(|start| id.starts_with(start))
+        || id.starts_with("capture") && scenario.all_versions().any(by_control)
+}
+
 /// Parties or groups, and the decisions that count for them.
 #[derive(Clone, Debug, Default)]
 pub struct Pivots {

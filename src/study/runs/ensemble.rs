@@ -34,7 +34,7 @@ impl Ensemble<'_> {
         let pool = Pool::start(self.threads, jobs, bytes, stop)?;
         let batch = |job: u64| {
             let (point, from) = ((job / batches) as usize, start + job % batches * REPLICATES_PER_JOB);
-            let mut worker = Worker::new(self.scenarios[point], stop).without_series().with_metrics(self.metrics);
+            let mut worker = Worker::for_metrics(self.scenarios[point], self.metrics, stop);
             (from..end.min(from + REPLICATES_PER_JOB)).map(|replicate| Some(Run { point, ..worker.run(replicate)? })).collect()
         };
         let mut rows = vec![Vec::new(); self.scenarios.len()];

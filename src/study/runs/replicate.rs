@@ -3,7 +3,7 @@
 use super::Stopwatch;
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::event::Event;
-use folkmoot_model::metrics::{Columns, Record, StageLedger, is_formal_power};
+use folkmoot_model::metrics::{Columns, Record, StageLedger, is_formal_power, needs_pivots};
 use folkmoot_model::scenario::{Scenario, overflows};
 use folkmoot_model::world::World;
 use serde::{Deserialize, Serialize};
@@ -108,6 +108,7 @@ pub struct Worker<'s> {
     selected_columns: Option<Vec<Option<usize>>>,
     time_limit: Option<Duration>,
     collects_stage_totals: bool,
+    finds_pivots: bool,
     scratch: Option<Buffers<'s>>,
 }
 
@@ -120,11 +121,6 @@ struct Buffers<'s> {
 }
 
 impl<'s> Buffers<'s> {
-    fn new(scenario: &'s Scenario, replicate: u64, record: Record<'s>) -> Buffers<'s> {
-        let unswayed_twin = scenario.unmoved.as_deref().map(|unmoved| Simulation::new(unmoved, replicate));
-        Buffers { simulation: Simulation::new(scenario, replicate), unswayed_twin, record }
-    }
-
     fn reset(&mut self, replicate: u64) {
         self.simulation.reset(replicate);
         self.unswayed_twin.iter_mut().for_each(|twin| twin.reset(replicate));
@@ -159,6 +155,7 @@ impl<'s> Worker<'s> {
             selected_columns: None,
             time_limit: None,
             collects_stage_totals: false,
+            finds_pivots: true,
             scratch: None,
         }
     }
@@ -180,6 +177,12 @@ impl<'s> Worker<'s> {
     pub fn with_metrics(self, ids: &[String]) -> Worker<'s> {
         let numbers = ids.iter().map(|id| self.columns.all().position(|column| column.id == *id)).collect();
         Worker { selected_columns: Some(numbers), ..self }
+    }
+
+    /// A worker for these metrics of whole runs and nothing else: it finds out who was decisive only if one of them needs that.
+    pub(crate) fn for_metrics(scenario: &'s Scenario, ids: &[String], stop: &'s AtomicBool) -> Worker<'s> {
+        let finds_pivots = ids.iter().any(|id| needs_pivots(id, scenario));
+        Worker { finds_pivots, ..Worker::new(scenario, stop).without_series().with_metrics(ids) }
     }
 
     /// The same, counting what each stage does or not.
@@ -226,7 +229,7 @@ impl<'s> Worker<'s> {
         let clock = self.time_limit.map(|limit| (Stopwatch::start(), limit));
         let mut kept = self.scratch.take();
         kept.iter_mut().for_each(|scratch| scratch.reset(run.replicate));
-        let mut scratch = kept.unwrap_or_else(|| Buffers::new(self.scenario, run.replicate, self.new_record()));
+        let mut scratch = kept.unwrap_or_else(|| self.new_buffers(run.replicate));
         let every = self.scenario.report_every.0.max(1);
         let mut series = run.series.iter_mut();
         let mut ticks = 0;
@@ -251,19 +254,27 @@ impl<'s> Worker<'s> {
                 return Some((Status::TimedOut, format!("not finished after {} s", limit.as_secs_f64())));
             }
         }
-        self.columns.all().zip(&mut run.metrics).for_each(|(column, value)| *value = column.value(&scratch.record));
+        let mut read = |number: usize| run.metrics[number] = self.columns.at(number).value(&scratch.record);
+        match &self.selected_columns {
+            Some(numbers) => numbers.iter().flatten().for_each(|number| read(*number)),
+            None => (0..self.columns.all().len()).for_each(read),
+        }
         let counts = ledger.map(|ledger| ledger.values(scratch.simulation.world())).unwrap_or_default();
         run.stages = counts.into_iter().map(|n| Some(n as f64)).collect();
         self.scratch = Some(scratch);
         Some(self.non_finite_note(run).map_or((Status::Ok, String::new()), |note| (Status::NonFinite, note)))
     }
 
-    /// Returns a record that measures formal power only if it is kept.
-    fn new_record(&self) -> Record<'s> {
+    /// Returns buffers that leave out the expensive measurements which nobody has asked for.
+    fn new_buffers(&self, replicate: u64) -> Buffers<'s> {
         let is_formal = |number: &usize| is_formal_power(&self.columns.at(*number).id);
         let is_kept = |kept: &Vec<Option<usize>>| kept.iter().chain(&self.series_columns).flatten().any(is_formal);
-        let record = Record::new(self.scenario);
-        if self.selected_columns.as_ref().is_none_or(is_kept) { record } else { record.without_formal_power() }
+        let (simulation, record) = (Simulation::new(self.scenario, replicate), Record::new(self.scenario));
+        Buffers {
+            simulation: if self.finds_pivots { simulation } else { simulation.without_pivots() },
+            unswayed_twin: self.scenario.unmoved.as_deref().map(|unmoved| Simulation::new(unmoved, replicate).without_pivots()),
+            record: if self.selected_columns.as_ref().is_none_or(is_kept) { record } else { record.without_formal_power() },
+        }
     }
 
     fn non_finite_note(&self, run: &Run) -> Option<String> {
@@ -351,6 +362,19 @@ mod tests {
         assert_eq!((cut.status, cut.note.as_str()), (Status::TimedOut, "not finished after 0 s"));
         assert!(cut.metrics.iter().chain(&cut.series).all(Option::is_none));
         assert_eq!(run(Some(Duration::from_secs(600))), run(None));
+    }
+
+    #[test]
+    fn a_metric_has_the_same_value_alone_as_among_all() {
+        let edits = [("horizon", "\"150 days\""), ("captured.by_control", "\"10 days\""), ("captured.by_harm", "false")];
+        let edits = edits.map(|(path, value)| (path.to_owned(), value.to_owned()));
+        let (scenario, _) = Scenario::load_with("../../scenarios/partnership.toml", &edits).expect("a shipped scenario");
+        let (stop, columns) = (AtomicBool::new(false), Columns::of(&scenario));
+        let all = Worker::new(&scenario, &stop).run(1).expect("nobody gives it up");
+        for (column, expected) in columns.all().zip(all.metrics) {
+            let alone = Worker::for_metrics(&scenario, std::slice::from_ref(&column.id), &stop).run(1);
+            assert_eq!(alone.map(|run| run.metrics), Some(vec![expected]), "{}", column.id);
+        }
     }
 
     #[test]
