@@ -65,7 +65,7 @@ fn encode_png(tree: &Tree) -> Result<Vec<u8>, png::EncodingError> {
     encoder.set_color(png::ColorType::Rgb);
     encoder.set_depth(png::BitDepth::Eight);
     encoder.set_compression(png::Compression::Fast);
-    // Most rows repeat the one above, so trying every filter on every row gains little.
+    // Trying every filter on every row makes the file a third smaller, but takes a third of the time.
     encoder.set_filter(png::Filter::Up);
     let mut writer = encoder.write_header()?;
     let mut rows = writer.stream_writer()?;
