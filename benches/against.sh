@@ -1,34 +1,97 @@
 #!/usr/bin/env bash
-# How many times faster the release build is than another build: benches/against.sh OTHER_PROGRAM [PATTERN]
-# The two take turns, and each ratio is the median over the rounds of their processor times.
+# Builds this checkout and an earlier commit, and measures both in turns: benches/against.sh COMMIT [PATTERN]
+# A ratio is the median over rounds, of processor time unless it says otherwise. PATTERN selects rows by name.
+# All rows take about half an hour, and need GNU time, valgrind and, for the threads, two idle cores.
 set -euo pipefail
-other=$(realpath "${1:?the path of the build to compare with}") pattern=${2:-}
 cd "$(dirname "$0")/.."
-own=$PWD/target/release/folkmoot
+commit=$(git rev-parse --short=8 "${1:?the commit to compare with}^{commit}") pattern=${2:-}
+old=$PWD/target/baseline/$commit new=$PWD
 out=$(mktemp -d)
 trap 'rm -rf "$out"' EXIT
 export FOLKMOOT_BROWSER=none
+partnership=scenarios/partnership.toml shape=scenarios/bench/r1_shape.toml
 
-# seconds PROGRAM ARGUMENT...: the processor time of a command that writes a folder.
-seconds() {
-  local TIMEFORMAT='%U %S'
+[ -d "$old" ] || { mkdir -p "$old" && git archive "$commit" | tar -x -C "$old"; }
+for tree in "$old" "$new"; do
+  release=$tree/target/release
+  cargo build --quiet --release --locked --manifest-path "$tree/Cargo.toml" --target-dir "$tree/target"
+  rustc --edition 2024 -O benches/workload.rs -L "$release/deps" --extern "folkmoot=$release/libfolkmoot.rlib" -o "$release/workload"
+done
+
+# measure TREE PROGRAM ARGUMENT...: prints processor seconds, elapsed seconds and peak megabytes.
+measure() {
+  local command=("$1/target/release/$2" "${@:3}")
+  [ "$2" = workload ] || command+=(--out "$out/results")
   rm -rf "$out/results"
-  { time "$@" --out "$out/results" >/dev/null 2>&1; } 2>&1 | awk '{ print $1 + $2 }'
+  /usr/bin/time -o "$out/time" -f '%U %S %e %M' "${command[@]}" >"$out/log" 2>&1 || { cat "$out/log" >&2; return 1; }
+  awk '{ print $1 + $2, $3, $4 / 1000 }' "$out/time"
 }
 
-# ratio NAME ROUNDS ARGUMENT...
+# instructions TREE MODE: millions of instructions for one more run of the partnership.
+instructions() {
+  local runs
+  for runs in 1 101; do
+    valgrind --tool=callgrind --callgrind-out-file=/dev/null "$1/target/release/workload" "$2" $partnership $runs 2>&1 |
+      awk '/Collected/ { print $NF }'
+  done | awk 'NR == 1 { first = $1 } END { printf "%.2f\n", ($1 - first) / 1e8 }'
+}
+
+wanted() { [[ $1 =~ $pattern ]]; }
+
+# median NAME: reads two numbers a line, and prints the line with the median ratio.
+median() {
+  awk '{ print $1 / $2, $1, $2 }' | sort -g |
+    awk -v name="$1" '{ line[NR] = sprintf("%-44s %.2f times (%s and %s)", name, $1, $2, $3) } END { print line[int((NR + 1) / 2)] }'
+}
+
+# ratio NAME ROUNDS PROGRAM ARGUMENT...: before against now.
 ratio() {
   local name=$1 rounds=$2 round before after
   shift 2
-  [[ $name =~ $pattern ]] || return 0
+  wanted "$name" || return 0
   for ((round = 0; round < rounds; round++)); do
-    before=$(seconds "$other" "$@") && after=$(seconds "$own" "$@") || exit 1
+    before=$(measure "$old" "$@") && after=$(measure "$new" "$@") || exit 1
     echo "$before $after"
-  done | awk '{ print $1 / $2, $1, $2 }' | sort -g |
-    awk -v name="$name" -v middle=$(((rounds + 1) / 2)) 'NR == middle { printf "%-28s %.2f times (%.2f s to %.2f s)\n", name, $1, $2, $3 }'
+  done >"$out/rounds"
+  cut -d ' ' -f 1,4 "$out/rounds" | median "$name"
+  [ "$1" = workload ] || cut -d ' ' -f 2,5 "$out/rounds" | median "$name, elapsed"
 }
 
-ratio 'fixed cost of run' 9 run scenarios/partnership.toml --replicates 1
-ratio 'run with all metrics' 5 run scenarios/partnership.toml --replicates 500 --plots none --threads 1
-ratio 'brief' 3 brief scenarios/funder_control.toml scenarios/partnership.toml --honest --trials 40
-ratio 'stress' 1 stress scenarios/partnership.toml --plots none
+# threads NAME ROUNDS ARGUMENT...: elapsed time on one thread against two.
+threads() {
+  local name=$1 rounds=$2 round one two
+  shift 2
+  wanted "$name" || return 0
+  for ((round = 0; round < rounds; round++)); do
+    one=$(measure "$new" folkmoot "$@" --threads 1) && two=$(measure "$new" folkmoot "$@" --threads 2) || exit 1
+    echo "$one $two" | cut -d ' ' -f 2,5
+  done | median "$name"
+}
+
+# cost NAME PROGRAM ARGUMENT...: time and memory now.
+cost() {
+  local name=$1
+  shift
+  ! wanted "$name" || measure "$new" "$@" | awk -v name="$name" '{ printf "%-44s %.2f s, %.0f MB\n", name, $1, $3 }'
+}
+
+for mode in engine metrics; do
+  ! wanted "$mode, instructions" || echo "$(instructions "$old" $mode) $(instructions "$new" $mode)" | median "$mode, instructions"
+  ratio "$mode, time" 15 workload $mode $partnership 250
+done
+ratio 'reference model' 9 workload engine $shape 10 people.members.count=3000
+ratio 'fixed cost of run' 15 folkmoot run $partnership --replicates 1
+ratio 'brief' 1 folkmoot brief scenarios/funder_control.toml $partnership
+ratio 'stress' 1 folkmoot stress $partnership
+threads 'threads, one page' 3 brief scenarios/funder_control.toml $partnership
+threads 'threads, attack search' 1 stress $partnership --runs 4000
+cost 'million, engine' workload engine benches/million.toml 1
+cost 'million, ten metrics' workload metrics benches/million.toml 1
+cost 'million, run' folkmoot run benches/million.toml --replicates 1
+cost 'memory, 500 replicates' folkmoot run $partnership --replicates 500
+cost 'memory, 10 000 replicates' folkmoot run $partnership --replicates 10000
+members=people.members.count=3000
+cost 'growth, as it is' workload engine $shape 20 $members
+cost 'growth, ten times the members' workload engine $shape 20 people.members.count=30000
+cost 'growth, ten times the horizon' workload engine $shape 20 $members 'horizon="2000 days"'
+cost 'growth, ten times the proposals' workload engine $shape 20 $members cells.{first,second}.work.arrivals='"5 per day"'
