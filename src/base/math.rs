@@ -4,6 +4,7 @@
 //! here is either a call into the pure-Rust libm or arithmetic that IEEE 754 fixes. `clippy.toml` bans the rest.
 
 pub mod fraction;
+pub mod simd;
 pub mod wide;
 
 /// `e` to the power of `x`.

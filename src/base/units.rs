@@ -55,6 +55,7 @@ impl Clock {
     }
 
     /// A length in days.
+    #[inline]
     pub fn days(self, length: Ticks) -> f64 {
         f64::from(length.0) * self.days_per_tick()
     }
@@ -148,6 +149,7 @@ impl Ratio {
     }
 
     /// `self * whole`, rounded down.
+    #[inline]
     pub fn floor_of(self, whole: u64) -> u64 {
         let wide = || u64::try_from(self.floor_of_tokens(whole.into())).unwrap_or(u64::MAX);
         whole.checked_mul(self.num).map_or_else(wide, |product| product / self.den)
@@ -239,11 +241,13 @@ pub const MAX_AXES: usize = 4;
 pub type Point = [f64; MAX_AXES];
 
 /// Squared distance between two points, summed in axis order.
+#[inline]
 pub fn distance_squared(a: &Point, b: &Point) -> f64 {
     a.iter().zip(b).fold(0.0, |sum, (x, y)| sum + (x - y) * (x - y))
 }
 
 /// The point reached from `a` by `step`.
+#[inline]
 pub fn moved(a: &Point, step: &Point) -> Point {
     std::array::from_fn(|axis| a[axis] + step[axis])
 }

@@ -4,43 +4,48 @@
 //! `rand_chacha` fills four blocks at a time, which is right for a long stream and waste for an address that is asked for one
 //! number. The words are the same: a test compares them.
 
-/// The state: four rows of four words.
-type Row = [u32; 4];
+use wide::u32x4;
 
-const CHACHA_CONSTANTS: Row = [0x6170_7865, 0x3320_646e, 0x7962_2d32, 0x6b20_6574];
+const CHACHA_CONSTANTS: [u64; 2] = [0x3320_646e_6170_7865, 0x6b20_6574_7962_2d32];
 
-/// Block `counter` of stream `nonce` under a key, as eight little-endian numbers.
+/// Block `counter` of stream `nonce` under a key, as eight little-endian numbers. Each row of the state is one vector.
+#[inline(always)]
 pub fn block(key: &[u64; 4], counter: u64, nonce: u64) -> [u64; 8] {
-    let words = |pair: [u64; 2]| [pair[0] as u32, (pair[0] >> 32) as u32, pair[1] as u32, (pair[1] >> 32) as u32];
-    let start = [CHACHA_CONSTANTS, words([key[0], key[1]]), words([key[2], key[3]]), words([counter, nonce])];
-    let [mut a, mut b, mut c, mut d] = start;
+    let row = |[low, high]: [u64; 2]| u32x4::new([low as u32, (low >> 32) as u32, high as u32, (high >> 32) as u32]);
+    let start = [row(CHACHA_CONSTANTS), row([key[0], key[1]]), row([key[2], key[3]]), row([counter, nonce])];
+    let mut rows = start;
     for _ in 0..4 {
-        (a, b, c, d) = quarter_rounds(a, b, c, d);
-        (b, c, d) = (rotate_row(b, 1), rotate_row(c, 2), rotate_row(d, 3));
-        (a, b, c, d) = quarter_rounds(a, b, c, d);
-        (b, c, d) = (rotate_row(b, 3), rotate_row(c, 2), rotate_row(d, 1));
+        // The second row is finished last, so the others are shifted around it to line up the diagonals.
+        let [a, b, c, d] = mix_columns(rows);
+        let [a, b, c, d] = mix_columns([shift_row::<3>(a), b, shift_row::<1>(c), shift_row::<2>(d)]);
+        rows = [shift_row::<1>(a), b, shift_row::<3>(c), shift_row::<2>(d)];
     }
-    let mixed = [a, b, c, d];
-    let word = |at: usize| u64::from(mixed[at / 4][at % 4].wrapping_add(start[at / 4][at % 4]));
-    std::array::from_fn(|n| word(2 * n) | word(2 * n + 1) << 32)
+    let mut numbers = [0; 8];
+    for at in 0..4 {
+        let [a, b, c, d] = (rows[at] + start[at]).to_array();
+        (numbers[2 * at], numbers[2 * at + 1]) = (u64::from(a) | u64::from(b) << 32, u64::from(c) | u64::from(d) << 32);
+    }
+    numbers
 }
 
-/// Four quarter rounds side by side.
-fn quarter_rounds(a: Row, b: Row, c: Row, d: Row) -> (Row, Row, Row, Row) {
-    let (a, d) = add_xor_rotate(a, b, d, 16);
-    let (c, b) = add_xor_rotate(c, d, b, 12);
-    let (a, d) = add_xor_rotate(a, b, d, 8);
-    let (c, b) = add_xor_rotate(c, d, b, 7);
-    (a, b, c, d)
+#[inline(always)]
+fn mix_columns([mut a, mut b, mut c, mut d]: [u32x4; 4]) -> [u32x4; 4] {
+    for [first, second] in [[16, 12], [8, 7]] {
+        a += b;
+        d = rotate_words(d ^ a, first);
+        c += d;
+        b = rotate_words(b ^ c, second);
+    }
+    [a, b, c, d]
 }
 
-/// `sum += term; other = (other ^ sum) <<< by`.
-fn add_xor_rotate(sum: Row, term: Row, other: Row, by: u32) -> (Row, Row) {
-    let sum: Row = std::array::from_fn(|lane| sum[lane].wrapping_add(term[lane]));
-    (sum, std::array::from_fn(|lane| (other[lane] ^ sum[lane]).rotate_left(by)))
+#[inline(always)]
+fn rotate_words(row: u32x4, by: u32) -> u32x4 {
+    row << by | row >> (32 - by)
 }
 
-/// The row begun at another column.
-fn rotate_row(row: Row, by: usize) -> Row {
-    std::array::from_fn(|lane| row[(lane + by) % 4])
+#[inline(always)]
+fn shift_row<const BY: usize>(row: u32x4) -> u32x4 {
+    let words = row.to_array();
+    u32x4::new([words[BY], words[(BY + 1) % 4], words[(BY + 2) % 4], words[(BY + 3) % 4]])
 }

@@ -234,6 +234,7 @@ const BLOCK: u64 = 8;
 const NO_BLOCK: u64 = u64::MAX;
 
 /// Strictly between 0 and 1: the middle of one of 2^53 equal steps.
+#[inline(always)]
 fn to_open_unit_interval(number: u64) -> f64 {
     const UNIFORM_SPACING: f64 = 1.0 / 9_007_199_254_740_992.0;
     // The upper half as a multiple of 2^32 above 2^84, the lower above 2^52: both exact, and many at once.
@@ -265,15 +266,23 @@ impl Stream {
     }
 
     /// Strictly between 0 and 1.
+    #[inline]
     pub fn uniform(&mut self) -> f64 {
-        let wanted = self.position / BLOCK;
-        if wanted != self.cached {
-            self.cached_numbers = chacha_block::block(&self.key, wanted, self.nonce);
-            self.cached = wanted;
+        if self.position / BLOCK != self.cached {
+            self.cache_block();
         }
         let number = self.cached_numbers[(self.position % BLOCK) as usize];
         self.position += 1;
         to_open_unit_interval(number)
+    }
+
+    #[inline(never)]
+    fn cache_block(&mut self) {
+        self.cached = self.position / BLOCK;
+        math::simd::vectorised(
+            #[inline(always)]
+            move || self.cached_numbers = chacha_block::block(&self.key, self.cached, self.nonce),
+        );
     }
 
     /// The next uniform numbers, as many as `numbers` holds, strictly between 0 and 1.
@@ -296,9 +305,14 @@ impl Stream {
         for chunk in numbers.chunks_mut(bytes.len() / 8) {
             let drawn = &mut bytes[..8 * chunk.len()];
             generator.fill_bytes(drawn);
-            for (number, drawn) in chunk.iter_mut().zip(drawn.as_chunks().0) {
-                *number = to_open_unit_interval(u64::from_le_bytes(*drawn));
-            }
+            math::simd::vectorised(
+                #[inline(always)]
+                || {
+                    for (number, drawn) in chunk.iter_mut().zip(drawn.as_chunks().0) {
+                        *number = to_open_unit_interval(u64::from_le_bytes(*drawn));
+                    }
+                },
+            );
         }
     }
 
@@ -342,6 +356,17 @@ mod tests {
         assert_eq!(stream.uniform().to_bits(), filled[61].to_bits());
         stream.seek(41);
         assert_eq!(stream.uniform().to_bits(), dice.uniform(Purpose::Reading, subject, group, 41).to_bits());
+    }
+
+    #[test]
+    fn a_block_without_vector_instructions_matches_the_reference_generator() {
+        // The counter crosses into its upper half.
+        let first = (1 << 32) - 2;
+        let mut stream = Dice::new(7, 3).stream(Purpose::Reading, Key::of("gardens"), Key::NONE, first * BLOCK);
+        let blocks: Vec<u64> = (first..first + 4).flat_map(|at| chacha_block::block(&stream.key, at, stream.nonce)).collect();
+        let mut filled = [0.0; 32];
+        stream.fill(&mut filled);
+        assert!(blocks.into_iter().map(to_open_unit_interval).eq(filled));
     }
 
     #[test]

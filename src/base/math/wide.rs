@@ -3,10 +3,20 @@
 //! Every number comes out with the bits of its plain twin in [`super`]: only sums, products, quotients and integers, in the twin's
 //! order, and no step that depends on a number's neighbours.
 
+use super::simd::{MAX_FLAGS, Positions, vectorised};
 use super::{CENTRE_QUANTILE_COEFFS, MIDDLE_COEFFS, TAIL_COEFFS, evaluate_rational};
 
 /// The natural logarithm of each number, as [`super::ln`]. Numbers must be positive, finite and not subnormal.
 pub fn ln(numbers: &mut [f64]) {
+    vectorised(
+        #[inline(always)]
+        || numbers.iter_mut().for_each(|number| *number = logarithm(*number)),
+    );
+}
+
+/// As [`ln`] for one number, to be called in a vectorised loop.
+#[inline(always)]
+pub fn logarithm(number: f64) -> f64 {
     // The coefficients and the reduction are those of `libm`, after FreeBSD's `e_log.c`.
     const SQRT_HALF_TO_ONE_BITS: u64 = (0x3ff0_0000 - 0x3fe6_a09e) << 32;
     const SQRT_HALF_BITS: u64 = 0x3fe6_a09e << 32;
@@ -14,18 +24,16 @@ pub fn ln(numbers: &mut [f64]) {
     // As an integer's bits are the lowest of a float in [2^52, 2^53), this much has to be taken off again.
     const TWO_POW_52_BITS: u64 = 0x4330_0000_0000_0000;
     const EXPONENT_OFFSET: f64 = (1_u64 << 52) as f64 + 1023.0;
-    for number in numbers {
-        let moved = number.to_bits().wrapping_add(SQRT_HALF_TO_ONE_BITS);
-        let exponent = f64::from_bits(TWO_POW_52_BITS | (moved >> 52)) - EXPONENT_OFFSET;
-        let f = f64::from_bits((moved & MANTISSA_MASK).wrapping_add(SQRT_HALF_BITS)) - 1.0;
-        let hfsq = 0.5 * f * f;
-        let s = f / (2.0 + f);
-        let z = s * s;
-        let w = z * z;
-        let t1 = w * (LOG_COEFFICIENTS[1] + w * (LOG_COEFFICIENTS[3] + w * LOG_COEFFICIENTS[5]));
-        let t2 = z * (LOG_COEFFICIENTS[0] + w * (LOG_COEFFICIENTS[2] + w * (LOG_COEFFICIENTS[4] + w * LOG_COEFFICIENTS[6])));
-        *number = s * (hfsq + (t2 + t1)) + exponent * LN2_LOW - hfsq + f + exponent * LN2_HIGH;
-    }
+    let moved = number.to_bits().wrapping_add(SQRT_HALF_TO_ONE_BITS);
+    let exponent = f64::from_bits(TWO_POW_52_BITS | (moved >> 52)) - EXPONENT_OFFSET;
+    let f = f64::from_bits((moved & MANTISSA_MASK).wrapping_add(SQRT_HALF_BITS)) - 1.0;
+    let hfsq = 0.5 * f * f;
+    let s = f / (2.0 + f);
+    let z = s * s;
+    let w = z * z;
+    let t1 = w * (LOG_COEFFICIENTS[1] + w * (LOG_COEFFICIENTS[3] + w * LOG_COEFFICIENTS[5]));
+    let t2 = z * (LOG_COEFFICIENTS[0] + w * (LOG_COEFFICIENTS[2] + w * (LOG_COEFFICIENTS[4] + w * LOG_COEFFICIENTS[6])));
+    s * (hfsq + (t2 + t1)) + exponent * LN2_LOW - hfsq + f + exponent * LN2_HIGH
 }
 
 const LN2_HIGH: f64 = 6.931_471_803_691_238e-1;
@@ -42,43 +50,48 @@ const LOG_COEFFICIENTS: [f64; 7] = [
 
 /// The standard normal quantile of each number in (0, 1), as [`super::normal_quantile`].
 pub fn normal_quantile(numbers: &mut [f64]) {
-    // Buffers are cleared each time, so a few numbers get small ones.
-    if numbers.len() <= 8 {
-        normal_quantiles::<8>(numbers);
+    if numbers.len() < MIN_VECTOR_LEN {
+        numbers.iter_mut().for_each(|number| *number = super::normal_quantile(*number));
     } else {
-        numbers.chunks_mut(64).for_each(normal_quantiles::<64>);
+        vectorised(
+            #[inline(always)]
+            || normal_quantiles(numbers),
+        );
     }
 }
 
-/// Of `N` numbers at most.
-fn normal_quantiles<const N: usize>(numbers: &mut [f64]) {
-    let mut given = [0.0; N];
-    let given = &mut given[..numbers.len()];
-    given.copy_from_slice(numbers);
-    for number in numbers.iter_mut() {
-        let q = *number - 0.5;
-        *number = q * evaluate_rational(0.180_625 - q * q, &CENTRE_QUANTILE_COEFFS);
-    }
-    recompute_tails::<N>(given, numbers);
-}
+/// Fewer numbers are computed one by one.
+const MIN_VECTOR_LEN: usize = 8;
 
-/// Works out again what lies too far out for the middle of the distribution: `quantiles` of `given` numbers.
-fn recompute_tails<const N: usize>(given: &[f64], quantiles: &mut [f64]) {
-    let (mut places, mut roots, mut sizes, mut n) = ([0; N], [0.0; N], [0.0; N], 0);
-    for (place, given) in given.iter().enumerate() {
-        // Written in any case and kept if it counts: which are far out cannot be foreseen, and a wrong guess costs more.
-        (places[n], roots[n]) = (place, given.min(1.0 - given));
-        n += usize::from((given - 0.5).abs() > 0.425);
-    }
-    let roots = &mut roots[..n];
-    ln(roots);
-    for (root, size) in roots.iter_mut().zip(&mut sizes) {
-        *root = super::sqrt(-*root);
-        *size = evaluate_rational(*root - 1.6, &MIDDLE_COEFFS);
-    }
-    for ((place, root), size) in places.iter().zip(roots).zip(sizes) {
-        let size = if *root <= 5.0 { size } else { evaluate_rational(*root - 5.0, &TAIL_COEFFS) };
-        quantiles[*place] = if given[*place] < 0.5 { -size } else { size };
+/// Numbers whose tails are computed together: about one in seven is in a tail.
+const QUANTILE_BATCH_SIZE: usize = 128;
+
+#[inline(always)]
+fn normal_quantiles(numbers: &mut [f64]) {
+    let (mut places, mut given, mut roots) = ([0; QUANTILE_BATCH_SIZE], [0.0; QUANTILE_BATCH_SIZE], [0.5; QUANTILE_BATCH_SIZE]);
+    let mut sizes = [0.0; QUANTILE_BATCH_SIZE];
+    for batch in numbers.chunks_mut(QUANTILE_BATCH_SIZE) {
+        let mut n_tails = 0;
+        for (first, some) in (0..).step_by(MAX_FLAGS).zip(batch.chunks(MAX_FLAGS)) {
+            for at in Positions::of(some.iter().map(|number| (number - 0.5).abs() > 0.425)) {
+                (places[n_tails], given[n_tails]) = (first + at, some[at]);
+                n_tails += 1;
+            }
+        }
+        for number in batch.iter_mut() {
+            let q = *number - 0.5;
+            *number = q * evaluate_rational(0.180_625 - q * q, &CENTRE_QUANTILE_COEFFS);
+        }
+        // Whole vectors are faster than a remainder; what is computed beyond the tails is not used.
+        let padded = n_tails.next_multiple_of(MIN_VECTOR_LEN);
+        for ((root, size), given) in roots[..padded].iter_mut().zip(&mut sizes).zip(&given) {
+            *root = super::sqrt(-logarithm(given.min(1.0 - given)));
+            *size = evaluate_rational(*root - 1.6, &MIDDLE_COEFFS);
+        }
+        for (((place, root), size), given) in places[..n_tails].iter().zip(&roots).zip(&sizes).zip(&given) {
+            let size = if *root <= 5.0 { *size } else { evaluate_rational(*root - 5.0, &TAIL_COEFFS) };
+            batch[*place] = size.copysign(given - 0.5);
+        }
     }
 }
 
@@ -115,7 +128,9 @@ mod tests {
     fn quantiles_are_those_of_the_plain_twin() {
         let numbers = numbers();
         check(&numbers, super::normal_quantile, math::normal_quantile);
-        for few in [0, 1, 7, 8, 9, 64, 65] {
+        check(&numbers, super::normal_quantiles, math::normal_quantile);
+        check(&[0.01; 300], super::normal_quantile, math::normal_quantile);
+        for few in [0, 1, 7, 8, 9, 64, 65, 129] {
             check(&numbers[numbers.len() - few..], super::normal_quantile, math::normal_quantile);
         }
     }

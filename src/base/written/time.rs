@@ -40,6 +40,7 @@ impl Length {
     }
 
     /// How many whole ticks it is.
+    #[inline]
     pub fn ticks(self, clock: Clock) -> Ticks {
         Ticks(u32::try_from(self.0 / clock.tick_ms.max(1)).unwrap_or(u32::MAX))
     }

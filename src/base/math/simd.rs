@@ -1,0 +1,61 @@
+//! Runs plain loops with vector instructions that are chosen at run time.
+//!
+//! The instruction set never changes a result: the compiler neither reorders nor fuses floating-point operations.
+
+/// Calls `kernel`, compiled for AVX2 or else for the target's baseline. Only code that is inlined into it gains, so mark the closure
+/// and whatever it calls `#[inline(always)]`.
+///
+/// AVX-512 is left out on purpose: a run uses vectors in short bursts, and on a Xeon these slowed all the rest of it by a fifth.
+#[multiversion::multiversion(targets("x86_64+avx2+bmi1+bmi2+popcnt"))]
+pub fn vectorised<R>(kernel: impl FnOnce() -> R) -> R {
+    kernel()
+}
+
+/// As [`vectorised`] for a loop of `len` steps, but calls a short one directly, which is faster.
+#[inline(always)]
+pub fn vectorised_if_long<R>(len: usize, kernel: impl FnOnce() -> R) -> R {
+    if len < 32 { kernel() } else { vectorised(kernel) }
+}
+
+/// The most flags that [`Positions::of`] takes.
+pub const MAX_FLAGS: usize = 64;
+
+/// The positions of the true flags in a short list, in order.
+#[derive(Clone, Debug)]
+pub struct Positions(u64);
+
+impl Positions {
+    /// Tests the first [`MAX_FLAGS`] flags without a branch, which is faster than a filter where they are unpredictable.
+    #[inline(always)]
+    pub fn of(flags: impl Iterator<Item = bool>) -> Positions {
+        let mut mask = 0;
+        for (flag, at) in flags.zip(0..MAX_FLAGS) {
+            mask |= u64::from(flag).wrapping_shl(at as u32);
+        }
+        Positions(mask)
+    }
+}
+
+impl Iterator for Positions {
+    type Item = usize;
+
+    #[inline(always)]
+    fn next(&mut self) -> Option<usize> {
+        let at = (self.0 != 0).then(|| self.0.trailing_zeros() as usize);
+        self.0 &= self.0.wrapping_sub(1);
+        at
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn positions_are_those_of_a_filter() {
+        for n in [0, 1, 63, MAX_FLAGS] {
+            let is_set = |at: &usize| at.is_multiple_of(3);
+            assert!(Positions::of((0..n).map(|at| is_set(&at))).eq((0..n).filter(is_set)), "{n}");
+        }
+    }
+}
