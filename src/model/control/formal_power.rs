@@ -130,7 +130,7 @@ pub(crate) fn measure(world: &World, flows: &[Flow], stream: &mut Stream) -> Opt
 
 /// Returns `None` if nothing can pass.
 fn route_shares(case: &ProposalCase, stream: &mut Stream) -> Option<RouteShares> {
-    match case.compound_game(false).1 {
+    match case.game() {
         Ok(game) => {
             let found = game.quick_shapley(case.passes_in_silence(), stream);
             Some(RouteShares {

@@ -221,6 +221,11 @@ impl<'w> ProposalCase<'w> {
         is_needed && !goes_on && self.deciding_body(id).is_some_and(|body| self.scenario.is_unstaffed(body))
     }
 
+    /// Returns the game of the sitting members alone.
+    pub(super) fn game(&self) -> Result<Compound, &'static str> {
+        Compound::of(self.route, self.cost_band.cost(), &mut |stage| self.stage_participants(stage, false))
+    }
+
     /// The stages that it may enter with who sits there, and their game.
     pub fn compound_game(&self, electors_play: bool) -> (Vec<(StageId, Assembly)>, Result<Compound, &'static str>) {
         let mut stages = Vec::new();

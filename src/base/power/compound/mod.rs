@@ -28,8 +28,8 @@ use crate::rules::route::{Ending, Next, advance, begin, bypass};
 use crate::rules::{Route, Side, Step};
 use crate::units::{Money, PartyId, StageId};
 use serde::Serialize;
+use smallvec::SmallVec;
 use stage_outcome::{GameStage, PanelDraw};
-use std::collections::BTreeMap;
 
 /// The game of a route for proposals of one cost.
 #[derive(Clone, Debug, PartialEq)]
@@ -46,7 +46,7 @@ pub struct Compound {
 }
 
 /// What a player adds to which counters of a tally.
-type TallyContribution = Vec<(usize, Side)>;
+type TallyContribution = SmallVec<[(usize, Side); 1]>;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Successor {
@@ -91,7 +91,7 @@ struct CompoundBuilder<'r> {
     /// By stage, once it is entered.
     successor_by_stage: Vec<Option<Successor>>,
     stages: Vec<(GameStage, [Successor; 3])>,
-    contributions_by_party: BTreeMap<PartyId, TallyContribution>,
+    contributions: Vec<(PartyId, (usize, Side))>,
     n_counters: usize,
 }
 
@@ -113,7 +113,7 @@ impl CompoundBuilder<'_> {
         // What comes back to a stage goes round for ever.
         self.successor_by_stage[stage.idx()] = Some(Successor::Failure);
         let assembly = (self.assembly_for_stage)(stage);
-        let hurdle = GameStage::new(&self.route[stage.idx()], &assembly, self.n_counters, &mut self.contributions_by_party)?;
+        let hurdle = GameStage::new(&self.route[stage.idx()], &assembly, self.n_counters, &mut self.contributions)?;
         self.n_counters = hurdle.counters.end;
         let mut next = [Successor::Failure; 3];
         for ending in hurdle.endings.iter().flatten() {
@@ -140,11 +140,15 @@ impl Compound {
             assembly_for_stage: assembly,
             successor_by_stage,
             stages: Vec::new(),
-            contributions_by_party: BTreeMap::new(),
+            contributions: Vec::new(),
             n_counters: 0,
         };
         let first_step = layup.add_step(begin(route, cost))?;
-        let (parties, votes) = layup.contributions_by_party.into_iter().unzip();
+        let mut contributions = layup.contributions;
+        contributions.sort_by_key(|(party, _)| *party);
+        let by_party = contributions.chunk_by(|one, next| one.0 == next.0);
+        let (parties, votes) =
+            by_party.map(|own| (own[0].0, own.iter().map(|(_, vote)| *vote).collect::<TallyContribution>())).unzip();
         let mut game =
             Compound { stages: layup.stages, first_step, parties, votes, full_tally: vec![Side::default(); layup.n_counters] };
         game.full_tally = game.tally_players(0..game.parties.len());

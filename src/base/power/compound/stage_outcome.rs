@@ -1,13 +1,11 @@
 //! The outcome of one stage of a compound game for a coalition. It calls the stage's rule, so no threshold is duplicated.
 
-use super::TallyContribution;
 use crate::math;
 use crate::power::Seat;
 use crate::rules::election::Election;
 use crate::rules::quorum::least;
 use crate::rules::{Asks, Count, Ending, Facts, GroupFacts, Play, Side, Stage};
 use crate::units::{PartyId, Ticks, Weight};
-use std::collections::BTreeMap;
 use std::ops::Range;
 
 /// Who sits in a stage.
@@ -60,7 +58,7 @@ impl GameStage {
         stage: &Stage,
         assembly: &Assembly,
         first: usize,
-        votes: &mut BTreeMap<PartyId, TallyContribution>,
+        votes: &mut Vec<(PartyId, (usize, Side))>,
     ) -> Result<GameStage, &'static str> {
         let waits = stage.mechanism.asks() == Asks::Nothing;
         let counts_groups = !waits && stage.mechanism.play()? != Play::Seats;
@@ -94,7 +92,7 @@ impl GameStage {
         }
         let mut note = |party: PartyId, counter: usize, weight: Weight| {
             let vote = Side { seats: by_heads.into(), weight: if by_weight { weight } else { Weight(0) } };
-            votes.entry(party).or_default().push((first + counter, vote));
+            votes.push((party, (first + counter, vote)));
             hurdle.n_players += 1;
         };
         match &hurdle.seating {
