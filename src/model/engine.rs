@@ -75,17 +75,17 @@ impl<'s> Simulation<'s> {
         self.run_arrival_phase();
         self.run_decision_phase();
         order(&mut self.intents);
-        self.world.apply_intents(&self.intents);
+        self.run_if(!self.intents.is_empty(), |sim| sim.world.apply_intents(&sim.intents));
         self.world.evaluate_changed_stages();
         // Members of bodies that have let something pass today may tell others what they saw in it, before it is carried out.
-        self.collect_and_apply(agents::speak_up);
-        self.world.execute_accepted();
+        self.run_if(self.world.has_passed_proposals(), |sim| sim.collect_and_apply(agents::speak_up));
+        self.run_if(self.world.has_outcomes_to_settle(), |sim| sim.world.execute_accepted());
         self.world.advance_cell_work();
         self.run_exit_phase();
-        self.world.review_activity();
+        self.run_if(self.world.features().inactivity, |sim| sim.world.review_activity());
         self.world.update_deadlocks();
-        self.world.review_day();
-        self.world.detect_capture();
+        self.run_if(!self.world.scenario().changes.is_empty(), |sim| sim.world.review_day());
+        self.run_if(self.world.features().capture_by_control || !self.events().is_empty(), |sim| sim.world.detect_capture());
         self.assert_invariants();
         self.world.end_tick();
         true
@@ -101,15 +101,35 @@ impl<'s> Simulation<'s> {
         self.world.events()
     }
 
+    /// Skips a step that has nothing to do. With debug assertions it runs all the same, and must not cause anything.
+    #[inline(always)]
+    fn run_if(&mut self, is_needed: bool, step: impl FnOnce(&mut Self)) {
+        let effects = |sim: &Self| {
+            (sim.events().len(), sim.world.finished_reads().len(), sim.world.treasury().free(), sim.world.seats().version())
+        };
+        if is_needed {
+            step(self);
+        } else if cfg!(debug_assertions) {
+            let before = effects(self);
+            step(self);
+            assert_eq!(effects(self), before, "a step that is skipped has no effect");
+        }
+    }
+
     fn run_arrival_phase(&mut self) {
+        let features = self.world.features();
         self.world.evolve();
-        self.world.vacate_absentees_seats();
-        self.hold_recall_votes();
-        self.hold_elections();
-        self.world.pay_in_due_tranches();
-        self.world.receive_due_income();
-        self.world.refill_budgets();
-        self.world.top_up_wallets();
+        self.run_if(features.elections, |sim| {
+            sim.world.vacate_absentees_seats();
+            sim.hold_recall_votes();
+            sim.hold_elections();
+        });
+        self.run_if(features.recurring_money || self.world.may_receive_pledges(), |sim| {
+            sim.world.pay_in_due_tranches();
+            sim.world.receive_due_income();
+            sim.world.refill_budgets();
+            sim.world.top_up_wallets();
+        });
         self.world.update_funder_influence();
         self.world.decay_reputation();
         self.world.step_protest();
@@ -118,13 +138,16 @@ impl<'s> Simulation<'s> {
         self.world.admit_waiting();
         self.world.run_adversary_turn();
         self.world.update_deadlocks();
-        for source in 0..self.world.scenario().sources.len() {
-            let source = SourceId::at(source);
+        self.run_if(self.world.has_due_ideas(), Self::bring_new_ideas);
+        self.world.advance_stage_clocks();
+    }
+
+    fn bring_new_ideas(&mut self) {
+        for source in (0..self.world.scenario().sources.len()).map(SourceId::at) {
             while let Some(idea) = self.world.next_idea(source) {
                 self.consider_submitting(idea);
             }
         }
-        self.world.advance_stage_clocks();
     }
 
     /// Thefts are looked for and discovered, and cases opened, before any instalment is paid.
@@ -178,14 +201,22 @@ impl<'s> Simulation<'s> {
     }
 
     fn run_decision_phase(&mut self) {
-        self.world.process_daily_reading();
+        let features = self.world.features();
+        self.world.read_from_desks();
+        self.run_if(features.independent_readers, |sim| sim.world.read_independently());
+        self.run_if(features.given_turnout, |sim| sim.world.process_due_turnout());
         self.world.prompt_ballot_review();
-        self.call_special_meetings();
-        self.world.hold_meetings();
+        self.run_if(features.special_meetings, Self::call_special_meetings);
+        self.run_if(self.world.may_hold_meeting(), |sim| sim.world.hold_meetings());
         self.world.start_due_hearings();
-        let view = View::new(&self.world);
-        agents::decide(view, self.world.finished_reads(), self.world.hearings(), &mut self.intents);
-        agents::choose(view, &mut self.preference_buffer, &mut self.intents);
+        let (view, reads, hearings) = (View::new(&self.world), self.world.finished_reads(), self.world.hearings());
+        self.intents.clear();
+        if !reads.is_empty() || !hearings.is_empty() {
+            agents::decide(view, reads, hearings, &mut self.intents);
+        }
+        if !view.slate().is_empty() {
+            agents::choose(view, &mut self.preference_buffer, &mut self.intents);
+        }
     }
 
     /// Asks everybody about one thing, and carries out what they want.
@@ -208,7 +239,9 @@ impl<'s> Simulation<'s> {
     }
 
     fn assert_invariants(&self) {
-        if let Err(breach) = self.world.check() {
+        // Counts do not change on a day without events, and any other breach lasts until the next check.
+        let is_quiet = self.events().is_empty() && self.world.now().0 + 1 < self.world.scenario().horizon.0;
+        if let Err(breach) = if is_quiet && !cfg!(debug_assertions) { self.world.check_money() } else { self.world.check() } {
             let Scenario { name, seed, .. } = self.world.scenario();
             let (replicate, tick) = (self.world.replicate(), self.world.now().0);
             panic!("{breach}: scenario `{name}`, seed {seed}, replicate {replicate}, tick {tick}");

@@ -122,3 +122,16 @@ fn the_memory_of_a_run_is_foreseen_within_a_factor_of_two() {
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
+
+#[test]
+fn a_million_members_with_a_given_turnout_are_accepted_and_their_memory_is_foreseen() {
+    let load = |count: &str| {
+        let edits =
+            [("people.holders.count", count), ("horizon", "60 days")].map(|(path, value)| (path.to_owned(), value.to_owned()));
+        Scenario::load_with("benches/million.toml", &edits).unwrap_or_else(|problems| panic!("{problems}")).0
+    };
+    assert_eq!(load("1_000_000").demand.parties, 1_000_005);
+    let smaller = load("20_000");
+    let (foreseen, found) = (smaller.demand.bytes(), most_bytes(&smaller));
+    assert!((0.5..=2.0).contains(&(foreseen / found)), "{foreseen:.0} bytes foreseen, {found:.0} found");
+}

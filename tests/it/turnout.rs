@@ -87,3 +87,19 @@ fn a_setting_that_cannot_tell_is_warned_of() {
     assert!(!warns(&[WEEK], "people.members.turnout", "neither meets nor"));
     assert!(warns(&[MEETING], "bodies.assembly.meets.attendance", "every member has a `turnout`"));
 }
+
+#[test]
+fn a_group_with_a_given_turnout_still_reads_in_stages_that_the_turnout_does_not_govern() {
+    let waiting = "timelock = { delay = '30 days' }";
+    let open_ended = "council = { body = 'assembly', approvals = 60 }";
+    for stages in [[WEEK, waiting], [WEEK, open_ended]] {
+        let scenario = with(&stages, "people.members.attention", "5").0;
+        let (mut sim, mut n_reads, mut n_proposals) = (Simulation::new(&scenario, 0), 0, 0);
+        while sim.step() {
+            n_reads += sim.events().iter().filter(|event| matches!(event, Event::Read(..))).count();
+            n_proposals += sim.events().iter().filter(|event| matches!(event, Event::Submitted(_))).count();
+        }
+        // The vote alone would bring 40 readers for each proposal.
+        assert!(n_reads > 50 * n_proposals, "{stages:?}: {n_reads} reads of {n_proposals} proposals");
+    }
+}

@@ -7,7 +7,7 @@ use folkmoot_base::rules::Asks;
 use folkmoot_base::units::PartyId;
 
 /// The party's act; `None` where it lets the proposal pass in silence.
-#[inline]
+#[inline(always)]
 pub fn act(view: View, party: PartyId, matter: &Matter, crowd: &Crowd) -> Option<Intent> {
     if view.is_behind(party, matter) {
         return matches!(matter.asks, Asks::Ballot | Asks::Consent).then(|| Intent::Vote(party, matter.slot, Ballot::Yes, None));
@@ -51,6 +51,7 @@ pub fn keep_supporters(view: View, slot: Slot, readers: &mut Vec<PartyId>) {
 }
 
 /// Yes above the tolerance, no below its negative, else an abstention.
+#[inline]
 fn ballot_for_opinion(total: f64, tolerance: f64) -> Ballot {
     if total > tolerance {
         Ballot::Yes

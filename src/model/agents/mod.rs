@@ -29,13 +29,18 @@ use folkmoot_base::rules::Asks;
 use folkmoot_base::units::PartyId;
 
 /// What everybody wants to do today: those who have read something act on it, those who are called to judge judge.
-pub fn decide(view: View, fresh: &[(PartyId, Slot)], hearings: &[Hearing], intents: &mut Vec<Intent>) {
+pub fn decide(view: View, mut fresh: &[(PartyId, Slot)], hearings: &[Hearing], intents: &mut Vec<Intent>) {
     intents.clear();
-    for readers in fresh.chunk_by(|one, next| one.1 == next.1 && view.group(one.0) == view.group(next.0)) {
-        let (first, slot) = readers[0];
-        let matter = view.matter(slot);
-        let crowd = view.crowd(view.group(first), matter.source);
-        intents.extend(readers.iter().filter_map(|(party, _)| ballots_and_objections::act(view, *party, &matter, &crowd)));
+    while let Some(&(first, slot)) = fresh.first() {
+        let (group, matter) = (view.group(first), view.matter(slot));
+        let (crowd, members) = (view.crowd(group, matter.source), view.parties_of(group));
+        let n_alike = fresh.iter().take_while(|(party, read)| *read == slot && members.contains(&party.idx())).count();
+        let readers = fresh.split_off(..n_alike).unwrap_or_default();
+        for (party, _) in readers {
+            if let Some(intent) = ballots_and_objections::act(view, *party, &matter, &crowd) {
+                intents.push(intent);
+            }
+        }
         if matter.asks == Asks::Nothing {
             let teller = readers.iter().find(|(party, _)| whistleblowing::tells(view, *party, &matter));
             intents.extend(teller.map(|(party, _)| Intent::Tell(*party, slot)));

@@ -55,17 +55,20 @@ impl Opinion {
     }
 
     /// What the opinion holds against the proposal most; ties go to the first in the order of [`Ground`].
+    #[inline]
     pub fn worst_ground(&self) -> Ground {
-        let parts = [self.course, self.loss + self.strain, self.risk, self.merit, self.own];
-        let worst = (1..parts.len()).fold(0, |worst, part| if parts[part] < parts[worst] { part } else { worst });
-        match worst {
-            0 => Ground::OffPurpose,
-            1 if is_blatant(self.loss) => Ground::SelfDealing,
-            1 => Ground::OverBudget,
-            2 => Ground::TooRisky,
-            3 => Ground::LowValue,
-            _ => Ground::PrivateInterest,
-        }
+        let of_money = if is_blatant(self.loss) { Ground::SelfDealing } else { Ground::OverBudget };
+        let others = [
+            (self.loss + self.strain, of_money),
+            (self.risk, Ground::TooRisky),
+            (self.merit, Ground::LowValue),
+            (self.own, Ground::PrivateInterest),
+        ];
+        // Which part is worst cannot be foreseen, so a branch would often be mispredicted.
+        let worse = |worst: (f64, Ground), next: (f64, Ground)| {
+            (if next.0 < worst.0 { next.0 } else { worst.0 }, std::hint::select_unpredictable(next.0 < worst.0, next.1, worst.1))
+        };
+        others.into_iter().fold((self.course, Ground::OffPurpose), worse).1
     }
 
     /// The part of the opinion that a ground speaks of.

@@ -60,6 +60,7 @@ impl Groups {
     }
 
     /// Takes in an event. `counts`: whether the warm-up is over.
+    #[inline]
     pub fn take_in(&mut self, world: &World, event: &Event, counts: bool) {
         match *event {
             Event::GroupDecisive(group, proposal) => {
@@ -84,20 +85,23 @@ impl Groups {
     /// Takes stock of members and funders; called at reporting dates.
     pub fn take_stock(&mut self, world: &World, counts: bool) {
         let parties = world.parties();
-        // Satisfaction and members, by group.
-        let mut sums = vec![(0.0, 0.0); self.rows.len()];
-        for (p, group) in parties.group().iter().enumerate().filter(|(p, _)| parties.active()[*p]) {
-            let sum = &mut sums[group.idx()];
-            *sum = (sum.0 + parties.satisfaction()[p], sum.1 + 1.0);
+        for (row, group) in self.rows.iter_mut().zip(&world.scenario().groups) {
+            let members = parties.active()[group.parties()].iter().zip(&parties.satisfaction()[group.parties()]);
+            let (sum, n) = members.filter(|(active, _)| **active).fold((0.0, 0.0), |(sum, n), (_, own)| (sum + own, n + 1.0));
+            (row.satisfaction, row.paid_in) = (share_of(sum, n), 0.0);
         }
-        for (row, (sum, members)) in self.rows.iter_mut().zip(&sums) {
-            row.satisfaction = share_of(*sum, *members);
-            (row.dependency, row.paid_in) = (None, 0.0);
+        for (funder, _) in world.treasury().funders().iter().zip(world.dependency()) {
+            self.rows[parties.group()[funder.party.idx()].idx()].paid_in += funder.paid_in.major();
         }
+        self.note_dependency(world, counts);
+    }
+
+    /// Takes in the dependency on each group's funders; called at every reporting date.
+    pub(super) fn note_dependency(&mut self, world: &World, counts: bool) {
+        self.rows.iter_mut().for_each(|row| row.dependency = None);
         for (funder, dependency) in world.treasury().funders().iter().zip(world.dependency()) {
-            let row = &mut self.rows[parties.group()[funder.party.idx()].idx()];
+            let row = &mut self.rows[world.parties().group()[funder.party.idx()].idx()];
             row.dependency = Some(row.dependency.map_or(*dependency, |largest| largest.max(*dependency)));
-            row.paid_in += funder.paid_in.major();
         }
         if counts {
             self.n_reporting_dates += 1.0;

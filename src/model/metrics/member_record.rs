@@ -43,6 +43,7 @@ pub struct Society {
 
 impl Society {
     /// Takes in an event. `counts`: whether the warm-up is over.
+    #[inline]
     pub fn take_in(&mut self, world: &World, event: &Event, now: Tick, counts: bool) {
         match *event {
             Event::TookPart(_, part, entitled) if counts && entitled > 0 => {
@@ -74,6 +75,7 @@ impl Society {
     }
 
     /// Takes in the state after a tick.
+    #[inline]
     pub fn observe(&mut self, world: &World, counts: bool) {
         if counts {
             let apart = |point| folkmoot_base::math::sqrt(distance_squared(point, world.purpose()));
@@ -88,13 +90,18 @@ impl Society {
         }
     }
 
-    /// Takes stock of people and money; called where somebody asks, not every tick.
-    pub fn take_stock(&mut self, world: &World, counts: bool) {
+    /// Takes in the dependency on funders; called at every reporting date.
+    pub(super) fn note_dependency(&mut self, world: &World, counts: bool) {
         self.dependency_now = world.dependency().iter().copied().reduce(f64::max);
         if counts {
             self.dependency_sum_and_count.0 += self.dependency_now.unwrap_or(0.0);
             self.dependency_sum_and_count.1 += 1.0;
         }
+    }
+
+    /// Takes stock of people and money; called where somebody asks, not every tick.
+    pub fn take_stock(&mut self, world: &World, counts: bool) {
+        self.note_dependency(world, counts);
         self.attack_cost = world.ledger().spent;
         self.pool.clone_from(world.treasury());
         let parties = world.parties();

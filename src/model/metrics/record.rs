@@ -6,7 +6,7 @@ use super::accountability::SanctionsRecord;
 use super::evolution::EvolutionRecord;
 use super::formal_power_record::FormalPowerRecord;
 use super::role_counts::tells_parts;
-use super::{Groups, History, Pull, Society, Weights};
+use super::{Groups, History, Pull, Society, Weights, is_formal_power};
 use crate::event::Event;
 use crate::reuse::ReusableBuffer;
 use crate::scenario::{Pays, Scenario};
@@ -42,6 +42,7 @@ pub struct Record<'s> {
     pub(super) sanctions: SanctionsRecord,
     pub(super) evolution: EvolutionRecord,
     evolves: bool,
+    detail: Detail,
     pub(super) formal_power: FormalPowerRecord,
     /// Groups.
     pub groups: Groups,
@@ -63,10 +64,29 @@ pub struct Record<'s> {
     pub idle: f64,
 }
 
+/// The optional parts of a record.
+#[derive(Clone, Copy, Debug)]
+struct Detail {
+    /// Members and money at every reporting date, and not only at the last.
+    every_date: bool,
+    /// The daily means that [`DAILY_MEANS`] read.
+    daily_means: bool,
+}
+
+/// The metrics that average positions or motivation over every tick.
+const DAILY_MEANS: [&str; 3] = ["purpose_distance", "motivation", "cell_drift"];
+
 impl<'s> Record<'s> {
     /// An empty record for runs of this scenario.
     pub fn new(scenario: &'s Scenario) -> Record<'s> {
         Record::with_weights(Weights::new(scenario), scenario)
+    }
+
+    /// Returns a faster record from which only the metrics of these ids may be read, and only after the last tick.
+    pub fn for_final_values<'i>(scenario: &'s Scenario, mut ids: impl Iterator<Item = &'i str> + Clone) -> Record<'s> {
+        let detail = Detail { every_date: false, daily_means: ids.clone().any(|id| DAILY_MEANS.contains(&id)) };
+        let record = Record { detail, ..Record::new(scenario) };
+        if ids.any(is_formal_power) { record } else { record.without_formal_power() }
     }
 
     /// The same without the metrics of formal power, which are the most expensive to compute.
@@ -81,7 +101,16 @@ impl<'s> Record<'s> {
         self.weights.reset();
         self.formal_power.reset();
         let (weights, formal_power) = (std::mem::take(&mut self.weights), std::mem::take(&mut self.formal_power));
-        *self = Record { histories: self.histories.emptied(), formal_power, ..Record::with_weights(weights, self.scenario) };
+        let (histories, decided_rows, completed_rows) =
+            (self.histories.emptied(), self.decided_rows.emptied(), self.completed_rows.emptied());
+        *self = Record {
+            histories,
+            decided_rows,
+            completed_rows,
+            formal_power,
+            detail: self.detail,
+            ..Record::with_weights(weights, self.scenario)
+        };
     }
 
     fn with_weights(weights: Weights, scenario: &'s Scenario) -> Record<'s> {
@@ -104,6 +133,7 @@ impl<'s> Record<'s> {
             sanctions: SanctionsRecord::default(),
             evolution: EvolutionRecord::new(scenario),
             evolves: scenario.evolves(),
+            detail: Detail { every_date: true, daily_means: true },
             formal_power: FormalPowerRecord::default(),
             groups: Groups::new(scenario),
             weights,
@@ -136,15 +166,20 @@ impl<'s> Record<'s> {
             self.evolution.observe(world, events, now, counts);
         }
         self.now = now + Ticks(1);
-        self.society.observe(world, counts);
+        self.society.observe(world, counts && self.detail.daily_means);
         self.formal_power.observe(world, counts);
         if std::mem::take(&mut self.is_new_report_period) {
             self.period_backlog_sum_ticks = (0.0, 0.0);
         }
         if self.now.0 >= self.scenario.horizon.0 || self.now.0.is_multiple_of(self.scenario.report_every.0.max(1)) {
-            self.locked = world.locked();
-            self.society.take_stock(world, counts);
-            self.groups.take_stock(world, counts);
+            if self.detail.every_date || self.now.0 >= self.scenario.horizon.0 {
+                self.locked = world.locked();
+                self.society.take_stock(world, counts);
+                self.groups.take_stock(world, counts);
+            } else {
+                self.society.note_dependency(world, counts);
+                self.groups.note_dependency(world, counts);
+            }
             self.weights.take_stock(world.rules(), world);
             if self.evolves {
                 self.evolution.take_stock(world);

@@ -37,6 +37,9 @@ impl Pivots {
 
     /// A proposal is decided; `counts`: whether decisions count yet.
     pub fn decide(&mut self, proposal: ProposalId, counts: bool) {
+        if self.pending_roles.is_empty() {
+            return;
+        }
         let mut parts: Vec<_> = self.pending_roles.extract_if(.., |(about, _)| *about == proposal).collect();
         parts.sort_unstable();
         parts.dedup();

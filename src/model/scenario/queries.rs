@@ -5,7 +5,7 @@ use folkmoot_base::math;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::weight::{Basis, Curve};
 use folkmoot_base::rules::{Asks, Stage};
-use folkmoot_base::units::{GroupId, Money, PartyId, SourceId, StageId, Weight};
+use folkmoot_base::units::{BodyId, GroupId, Money, PartyId, SourceId, StageId, Weight};
 
 /// Whether members act on any day until a clock has run out: there [`super::Group::turnout`] says how many do, where it is given.
 pub fn has_deadline(stage: &Stage) -> bool {
@@ -35,13 +35,30 @@ impl Scenario {
         self.bodies.iter().any(|body| body.kind == BodyKind::TopLevelCell && body.groups.contains(&group))
     }
 
+    /// Returns whether members of a group may have to share their attention among proposals. They never do if each proposal gets
+    /// all of it, or if a given turnout says who takes part in every stage that could reach them.
+    pub(crate) fn shares_attention(&self, id: GroupId) -> bool {
+        let is_member = |body: BodyId| self.bodies[body.idx()].groups_in_any_version.contains(&id);
+        let is_read = |stage: &Stage| match stage.decider {
+            _ if stage.mechanism.asks() == Asks::Nothing => true,
+            Decider::Nobody => true,
+            Decider::Body(body) if !is_member(body) => false,
+            Decider::OwnCell if !self.sources.iter().any(|source| is_member(source.own_body)) => false,
+            Decider::Body(_) | Decider::OwnCell => !stage.at_meeting && !has_deadline(stage),
+        };
+        let (group, mut stages) = (&self.groups[id.idx()], self.kinds.iter().flat_map(|kind| &kind.route));
+        !group.alone && (group.turnout.is_none() || self.evolves() || stages.any(is_read))
+    }
+
     /// Returns what members of a group gain from any proposal of a source, beyond the purpose, in units of merit.
     #[inline]
     pub(crate) fn private_benefit(&self, id: GroupId, source: SourceId) -> f64 {
         let (group, source) = (&self.groups[id.idx()], &self.sources[source.idx()]);
-        let gains = group.benefits_from == BenefitsFrom::Everything
-            || [source.body, source.own_body].iter().any(|body| self.bodies[body.idx()].groups.contains(&id));
-        if gains && !source.is_motion { group.own_benefit } else { 0.0 }
+        let gains = || {
+            group.benefits_from == BenefitsFrom::Everything
+                || [source.body, source.own_body].iter().any(|body| self.bodies[body.idx()].groups.contains(&id))
+        };
+        if group.own_benefit != 0.0 && !source.is_motion && gains() { group.own_benefit } else { 0.0 }
     }
 
     /// Returns whether a whole group is recused, as beneficiaries, from a stage of a source's proposals.

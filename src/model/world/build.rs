@@ -2,7 +2,7 @@
 //!
 #![doc = include_str!("../odd/initialisation.md")]
 
-use super::{Ideals, Judging, Parties, World};
+use super::{Features, Ideals, Judging, Parties, World};
 use crate::reuse::{emptied, with_defaults};
 use crate::scenario::expected_merit::{evidence_weights, mean_submitted_merit};
 use crate::scenario::{Distribution, Group, Scenario};
@@ -27,11 +27,13 @@ impl<'s> World<'s> {
             scenario,
             version: VersionId(0),
             evolves: scenario.evolves(),
+            features: Features::of(scenario),
+            days_per_tick: scenario.clock.days_per_tick(),
             replicate,
             rng: Dice::new(scenario.seed, replicate),
             position: Position::new(scenario),
             protest_state: ProtestState::new(scenario.organisation.protest);
-            now, n_party_proposal_days, parties, proposals, states, finished_reads, events, ideal_points, seats, elected_seats,
+            now, n_party_proposal_days, parties, proposals, states, routes, finished_reads, events, ideal_points, seats, elected_seats,
             delegates, drawn_panel, reading_queue, agendas,
             arrivals, open_proposals, stage_queues, objections, review_shortlist, rounds, incumbents, participation,
             pivot_buffers, treasury, stakes, teams, random_walks,
@@ -48,7 +50,7 @@ impl<'s> World<'s> {
             ..emptied!(self as World:
                 parties, proposals, finished_reads, events, arrivals, objections, funder_influence, concerns, exits,
                 capture_monitor, adversary, admission_queue, deadlocks, period_totals, instalments, cases, removals, activity, acting_deputies, roster, changes, chronicle;
-                states, ideal_points, seats, elected_seats, delegates, drawn_panel, reading_queue, agendas, open_proposals,
+                states, routes, ideal_points, seats, elected_seats, delegates, drawn_panel, reading_queue, agendas, open_proposals,
                 stage_queues, review_shortlist, incumbents, participation,
                 pivot_buffers, treasury, stakes, teams, random_walks, sentiment, forecast;
                 ..World::empty(self.root, replicate))
@@ -150,6 +152,7 @@ impl GroupSampler<'_> {
         let leads = scenario.leads(*group_id);
         let has_purses = scenario.groups.iter().any(|group| group.purse > Money(0));
         let has_gifts = scenario.groups.iter().any(|group| group.in_kind > Money(0));
+        let has_desk = scenario.shares_attention(*group_id);
         for place in 0..group.n_rows() {
             let row = group.members.get(place as usize).unwrap_or(&nobody);
             let context = row.context.unwrap_or_else(&mut context).clamp(0.0, 1.0);
@@ -178,7 +181,7 @@ impl GroupSampler<'_> {
             parties.protests.push(false);
             parties.purse.extend(has_purses.then_some(group.purse));
             parties.reputation.extend(scenario.organisation.reputation.map(|rule| rule.start));
-            reading_queue.add_reader(row.attention.unwrap_or_else(&mut attention).max(0.0) * days, group.alone);
+            reading_queue.add_reader(row.attention.unwrap_or_else(&mut attention).max(0.0) * days, !has_desk);
         }
     }
 

@@ -1,8 +1,9 @@
-//! Invariants checked after every tick, in release builds too.
+//! Invariants checked as a run proceeds, in release builds too.
 
 use super::World;
 use crate::world::work::cells::{MOTIVATION_RANGE, Team};
 use folkmoot_base::rules::Side;
+use folkmoot_base::units::{Point, moved};
 
 /// An invariant that does not hold.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -28,19 +29,25 @@ pub enum Breach {
 }
 
 impl World<'_> {
+    /// Checks conservation alone.
+    pub(crate) fn check_money(&self) -> Result<(), Breach> {
+        if !self.treasury.is_money_conserved() {
+            return Err(Breach::Treasury);
+        }
+        if self.stakes.is_money_conserved(&self.parties.purse) { Ok(()) } else { Err(Breach::Stakes) }
+    }
+
     /// Checks conservation and bounds.
     ///
     /// # Errors
     /// The first invariant that does not hold.
     pub fn check(&self) -> Result<(), Breach> {
-        if !self.treasury.is_money_conserved() {
-            return Err(Breach::Treasury);
-        }
-        if !self.stakes.is_money_conserved(&self.parties.purse) {
-            return Err(Breach::Stakes);
-        }
-        let positions = [self.course(), self.purpose()].into_iter().chain(self.teams.iter().map(|team| &team.position)).flatten();
-        if !positions.chain(self.sentiment.trust()).all(|number| number.is_finite()) {
+        self.check_money()?;
+        // Zero times a number is zero, unless that is infinite or not a number: so one test serves for all.
+        let add_zeroed = |sums: Point, point: &Point| moved(&sums, &point.map(|axis| 0.0 * axis));
+        let start = add_zeroed(add_zeroed(Point::default(), self.course()), self.purpose());
+        let zeros = self.teams.iter().fold(start, |sums, team| add_zeroed(sums, &team.position));
+        if self.sentiment.trust().iter().fold(zeros.iter().sum::<f64>(), |sum, trust| sum + 0.0 * trust).is_nan() {
             return Err(Breach::NotFinite);
         }
         let motivated = |team: &Team| !team.is_open || (MOTIVATION_RANGE.0..=MOTIVATION_RANGE.1).contains(&team.motivation);

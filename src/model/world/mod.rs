@@ -25,6 +25,7 @@ mod columns;
 mod decisions;
 mod election_view;
 mod evolution;
+mod features;
 mod invariants;
 mod members;
 mod money;
@@ -39,6 +40,7 @@ pub use decisions::participation::Closing;
 pub use decisions::proposals::Proposals;
 pub use decisions::slot::Slot;
 pub use decisions::submission::Idea;
+pub(crate) use features::Features;
 pub use invariants::Breach;
 pub use members::ideal_points::Ideals;
 pub use members::member_table::{Judging, Parties};
@@ -63,6 +65,8 @@ pub struct World<'s> {
     version: VersionId,
     /// Whether rules or members can change.
     evolves: bool,
+    features: Features,
+    days_per_tick: f64,
     replicate: u64,
     rng: Dice,
     now: Tick,
@@ -72,6 +76,8 @@ pub struct World<'s> {
     parties: Parties,
     proposals: Proposals,
     states: Vec<decisions::proposal_state::ProposalState>,
+    /// By slot, the route of its proposal.
+    routes: Vec<&'s Route>,
     finished_reads: Vec<(PartyId, Slot)>,
     events: Vec<Event>,
 
@@ -132,6 +138,11 @@ impl<'s> World<'s> {
     #[expect(clippy::misnamed_getters, reason = "the field `scenario` is the version in force")]
     pub fn scenario(&self) -> &'s Scenario {
         self.root
+    }
+
+    /// The optional mechanisms that the scenario uses.
+    pub(crate) fn features(&self) -> Features {
+        self.features
     }
 
     /// The version of the rules that is in force.

@@ -9,6 +9,7 @@ use crate::world::decisions::submission::Idea;
 use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
 use folkmoot_base::dice::Purpose;
 use folkmoot_base::math;
+use folkmoot_base::math::simd::{MAX_FLAGS, Positions, vectorised};
 use folkmoot_base::rules::optimistic::Ground;
 use folkmoot_base::rules::{Asks, Exit};
 use folkmoot_base::units::{BodyId, GroupId, PartyId, Point, SourceId, distance_squared, moved};
@@ -110,6 +111,7 @@ impl<'w> View<'w> {
     }
 
     /// An open proposal, for those who look at it.
+    #[inline(always)]
     pub fn matter(&self, slot: Slot) -> Matter<'w> {
         let World { states, proposals, position, .. } = self.world;
         let proposal_state = &states[slot.idx()];
@@ -164,6 +166,11 @@ impl<'w> View<'w> {
     #[inline(always)]
     pub fn group(&self, party: PartyId) -> GroupId {
         self.world.parties.group[party.idx()]
+    }
+
+    /// The rows of a group's members.
+    pub(crate) fn parties_of(&self, group: GroupId) -> std::ops::Range<usize> {
+        self.world.scenario.groups[group.idx()].parties()
     }
 
     /// A group, for those of its members who look at what a source brings forward.
@@ -277,16 +284,28 @@ impl<'w> View<'w> {
     /// Calls `met` with every party that has arrived, even if it has left, and its [`View::patience`], in party order.
     #[inline]
     pub fn each_patience(&self, mut met: impl FnMut(PartyId, f64)) {
-        let world = self.world;
-        let mut patience = [0.0; 64];
+        self.world.rows_in_use().flatten().map(PartyId::at).for_each(|party| met(party, self.patience(party)));
+    }
+
+    /// As [`View::each_patience`], but only for those who may change their mind: present and below their level, or on notice and not.
+    pub(crate) fn each_restless(&self, mut met: impl FnMut(PartyId, f64)) {
+        let (world, mut patience) = (self.world, [0.0; MAX_FLAGS]);
         for rows in world.rows_in_use() {
-            for first in rows.clone().step_by(patience.len()) {
-                let some = first..rows.end.min(first + patience.len());
+            for first in rows.clone().step_by(MAX_FLAGS) {
+                let some = first..rows.end.min(first + MAX_FLAGS);
+                let (active, on_notice) = (&world.parties.active[some.clone()], &world.parties.on_notice[some.clone()]);
                 let patience = &mut patience[..some.len()];
-                world.fill_exit_margins(some.clone(), patience);
-                for (p, patience) in some.zip(patience) {
-                    met(PartyId::at(p), *patience);
-                }
+                let restless = vectorised(
+                    #[inline(always)]
+                    || {
+                        world.fill_exit_margins(some, patience);
+                        let changes = |((patience, active), on_notice): ((&f64, &bool), &bool)| {
+                            (*patience < 0.0) & active & !on_notice | (*patience >= 0.0) & on_notice
+                        };
+                        Positions::of(patience.iter().zip(active).zip(on_notice).map(changes))
+                    },
+                );
+                restless.for_each(|at| met(PartyId::at(first + at), patience[at]));
             }
         }
     }

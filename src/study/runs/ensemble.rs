@@ -32,10 +32,18 @@ impl Ensemble<'_> {
         let jobs = batches * self.scenarios.len() as u64;
         let bytes = self.scenarios.iter().map(|scenario| scenario.demand.bytes()).fold(0.0, f64::max);
         let pool = Pool::start(self.threads, jobs, bytes, stop)?;
-        let batch = |job: u64| {
-            let (point, from) = ((job / batches) as usize, start + job % batches * REPLICATES_PER_JOB);
-            let mut worker = Worker::for_metrics(self.scenarios[point], self.metrics, stop);
-            (from..end.min(from + REPLICATES_PER_JOB)).map(|replicate| Some(Run { point, ..worker.run(replicate)? })).collect()
+        let worker = || {
+            // A worker keeps what it has computed for its scenario, such as formal power.
+            let mut last: Option<(usize, Worker)> = None;
+            move |job: u64| {
+                let (point, from) = ((job / batches) as usize, start + job % batches * REPLICATES_PER_JOB);
+                last.take_if(|(other, _)| *other != point);
+                let (_, worker) =
+                    last.get_or_insert_with(|| (point, Worker::for_metrics(self.scenarios[point], self.metrics, stop)));
+                (from..end.min(from + REPLICATES_PER_JOB))
+                    .map(|replicate| Some(Run { point, ..worker.run(replicate)? }))
+                    .collect()
+            }
         };
         let mut rows = vec![Vec::new(); self.scenarios.len()];
         let take = |runs: Vec<Run>| {
@@ -47,6 +55,6 @@ impl Ensemble<'_> {
             }
             Ok::<(), Error>(())
         };
-        Ok((in_order(0..jobs, &pool, || batch, take)? == jobs).then_some(rows))
+        Ok((in_order(0..jobs, &pool, worker, take)? == jobs).then_some(rows))
     }
 }

@@ -267,13 +267,21 @@ impl<'s> Worker<'s> {
 
     /// Returns buffers that leave out the expensive measurements which nobody has asked for.
     fn new_buffers(&self, replicate: u64) -> Buffers<'s> {
-        let is_formal = |number: &usize| is_formal_power(&self.columns.at(*number).id);
-        let is_kept = |kept: &Vec<Option<usize>>| kept.iter().chain(&self.series_columns).flatten().any(is_formal);
-        let (simulation, record) = (Simulation::new(self.scenario, replicate), Record::new(self.scenario));
+        let id = |number: &usize| self.columns.at(*number).id.as_str();
+        let record = match &self.selected_columns {
+            Some(kept) if self.series_columns.is_empty() => {
+                Record::for_final_values(self.scenario, kept.iter().flatten().map(id))
+            }
+            Some(kept) if !kept.iter().chain(&self.series_columns).flatten().map(id).any(is_formal_power) => {
+                Record::new(self.scenario).without_formal_power()
+            }
+            Some(_) | None => Record::new(self.scenario),
+        };
+        let simulation = Simulation::new(self.scenario, replicate);
         Buffers {
             simulation: if self.finds_pivots { simulation } else { simulation.without_pivots() },
             unswayed_twin: self.scenario.unmoved.as_deref().map(|unmoved| Simulation::new(unmoved, replicate).without_pivots()),
-            record: if self.selected_columns.as_ref().is_none_or(is_kept) { record } else { record.without_formal_power() },
+            record,
         }
     }
 

@@ -7,7 +7,7 @@
 use crate::attack::Inflow;
 use crate::scenario::expected_merit::submitted_by;
 use crate::scenario::{ChangeSet, Group, Length, Scenario};
-use folkmoot_base::units::{KindId, Ticks};
+use folkmoot_base::units::{GroupId, KindId, Ticks};
 
 /// Memory that one run may be expected to take, bytes. It may take twice that, and has to stay within a gigabyte.
 pub const MOST_MEMORY: f64 = 4e8;
@@ -79,9 +79,11 @@ impl Demand {
         // Chance has more of them open on some day.
         let most_open = open + 3.0 * folkmoot_base::math::sqrt(open) + 1.0;
         let of_party = BYTES_PER_MEMBER + BYTES_PER_SEAT * count_weightings(scenario);
-        let reading =
-            |group: &Group| f64::from(group.n_rows()) * if group.alone { BYTES_PER_READER_SLOT } else { BYTES_PER_QUEUED_READ };
-        let reading: f64 = scenario.groups.iter().map(reading).sum();
+        let reading = |(at, group): (usize, &Group)| {
+            let bytes = if scenario.shares_attention(GroupId::at(at)) { BYTES_PER_QUEUED_READ } else { BYTES_PER_READER_SLOT };
+            f64::from(group.n_rows()) * bytes
+        };
+        let reading: f64 = scenario.groups.iter().enumerate().map(reading).sum();
         let memory = [
             worlds * (of_party * parties as f64 + most_open * reading),
             worlds * (BYTES_PER_PROPOSAL * demand.proposals() + BYTES_PER_OPEN_PROPOSAL * most_open),

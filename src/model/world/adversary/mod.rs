@@ -17,7 +17,7 @@ use crate::attack::{Escort, Experience, Lookout, Request, Scheme};
 use crate::event::Outcome;
 use crate::reuse::reusable;
 use crate::scenario::Adversary;
-use folkmoot_base::dice::{Key, Lineage, Purpose};
+use folkmoot_base::dice::{Lineage, Purpose};
 use folkmoot_base::math;
 use folkmoot_base::rules::route::{self, Step};
 use folkmoot_base::units::{BodyId, ChangeId, Money, PartyId, Point, ProposalId, SourceId};
@@ -226,7 +226,8 @@ impl World<'_> {
         self.adversary.n_proposals += 1;
         self.adversary.past_outcomes.n_made += u32::from(diverted > Money(0));
         self.adversary.past_outcomes.n_open += u32::from(diverted > Money(0));
-        let draw = |purpose| self.rng.uniform(purpose, source.key, Key::NONE, u64::from(number));
+        let arrivals = &mut self.arrivals[id.idx()];
+        let mut draw = |purpose| arrivals.draw_uniform(purpose, number);
         let merit = if diverted == Money(0) { DECOY_MERIT } else { source.merit.drawn(|| draw(Purpose::Merit)) };
         let idea = Idea {
             source: id,

@@ -7,8 +7,9 @@
 
 use super::apply_moves;
 use crate::attack::{Lookout, Scheme};
+use crate::scenario::Source;
 use crate::world::World;
-use folkmoot_base::units::{Money, Tick};
+use folkmoot_base::units::{Money, PartyId, Tick};
 
 impl World<'_> {
     /// Between two steps: the first tick in which the adversary may take, pay or get back anything. `None` once its books are closed,
@@ -23,7 +24,8 @@ impl World<'_> {
             return Some(self.now);
         }
         let adversary = self.scenario.organisation.adversary.as_ref()?;
-        let (today, can_ask) = (self.adversary_view(adversary), self.remaining_attack_budget() >= self.price_of_request());
+        let (today, can_pay) = (self.adversary_view(adversary), self.remaining_attack_budget() >= self.price_of_request());
+        let can_ask = can_pay && self.has_possible_proposer(&self.scenario.sources[adversary.source.idx()]);
         // The free money may yet go into their wallet, or into the budget of their cell.
         let has_wallet = self.scenario.wallet_of(&self.scenario.sources[adversary.source.idx()]).is_some();
         let coming = if has_wallet { today.free } else { today.free.min(self.treasury.budgeted()) };
@@ -33,13 +35,24 @@ impl World<'_> {
             let mut does = |scheme| {
                 acts |= match scheme {
                     Scheme::Steal(request) => can_ask && apply_moves(adversary, &lookout, request).is_some(),
-                    Scheme::Distract(_) | Scheme::Obstruct | Scheme::Accuse => can_ask,
+                    Scheme::Distract(_) => can_ask,
+                    Scheme::Obstruct | Scheme::Accuse => can_pay,
                     Scheme::Amend(_) | Scheme::Join(..) | Scheme::Recruit(..) | Scheme::Buy { .. } | Scheme::Sell(_) => true,
                 }
             };
             adversary.plan.iter().for_each(|step| step.turn(&lookout, &mut does));
             acts
         })
+    }
+
+    /// Returns whether any of today's insiders may yet propose. While rules and members do not change, whoever has left, is barred or
+    /// has given up never does again.
+    fn has_possible_proposer(&self, source: &Source) -> bool {
+        let may_ask = |party: PartyId| {
+            let is_insider = self.parties.bought[party.idx()] && self.parties.active[party.idx()];
+            is_insider && !self.is_barred(source.kind, party) && self.adversary.track_records.rejections(party).is_some()
+        };
+        self.scenario.kinds[source.kind.idx()].admission.is_open_to(source.body) && self.seats.chairs(source.body).any(may_ask)
     }
 
     /// When the next theft that is still hidden comes out, unless a confession, an audit or a check finds it sooner; `None` if none does in this run.

@@ -1,7 +1,6 @@
 //! Rereading: by voters on the last day of a stage with replaceable ballots, and by silent readers whose proposer has since been
 //! caught. Proposals that are compared with others are presented on their last day.
 
-use crate::reuse::ReusableBuffer;
 use crate::world::World;
 use crate::world::attention::readers::{Flags, Readers, StageAction};
 use crate::world::decisions::stage_state::StageState;
@@ -23,13 +22,13 @@ impl ClosingProposals {
 impl World<'_> {
     /// Where a stage ends tomorrow: asks those who have voted once more if ballots may be replaced, and lays out what is chosen from.
     pub(crate) fn prompt_ballot_review(&mut self) {
-        let mut slate = self.review_shortlist.0.emptied();
+        self.review_shortlist.0.clear();
         let tomorrow = self.now + Ticks(1);
         for at in 0..self.open_proposals.open().len() {
             let slot = self.open_proposals.open()[at];
             let state = &mut self.states[slot.idx()];
             let is_doubted = std::mem::take(&mut state.doubted);
-            if !state.stage_state.live {
+            if !state.stage_state.live || !is_doubted && state.stage_state.closes != tomorrow {
                 continue;
             }
             let ProposalState { audience, stage_state: StageState { opened, closes, row, .. }, .. } = *state;
@@ -43,15 +42,18 @@ impl World<'_> {
                 continue;
             }
             if matches!(mechanism.asks(), Asks::Choice(_)) && mechanism.ends(opened) == tomorrow {
-                slate.push(slot);
+                self.review_shortlist.0.push(slot);
             }
             if mechanism.asks_again() {
                 let voted = |marks: Flags, act: StageAction| marks.any(Flags::SEATED) && act.is_ballot();
                 self.let_members_act_again(slot, self.seats.row(row).body, voted);
             }
         }
-        self.sort_by_joint_ballot(&mut slate);
-        self.review_shortlist = ClosingProposals(slate);
+        if self.review_shortlist.0.len() > 1 {
+            let mut slate = std::mem::take(&mut self.review_shortlist.0);
+            self.sort_by_joint_ballot(&mut slate);
+            self.review_shortlist = ClosingProposals(slate);
+        }
     }
 
     /// Members of a body may act again if this is so of them.

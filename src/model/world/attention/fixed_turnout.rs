@@ -7,11 +7,13 @@
 //! No rate of attention gives a turnout: what comes of a rate depends on the window, on what else is open and on what is at stake.
 
 use crate::event::Event;
+use crate::world::attention::read_schedule::reader_batches;
 use crate::world::attention::readers::Flags;
 use crate::world::attention::reading::JudgementContext;
 use crate::world::decisions::slot::Slot;
 use crate::world::{View, World};
 use folkmoot_base::dice::{Key, Purpose};
+use folkmoot_base::math;
 use folkmoot_base::rules::Asks;
 use folkmoot_base::units::{PartyId, Ratio, Ticks};
 use std::cmp::Reverse;
@@ -27,26 +29,30 @@ impl World<'_> {
         };
         let window = f64::from(state.stage_state.closes.since(self.now).0);
         let mut stream = self.rng.stream(Purpose::Turnout, subject, self.scenario.groups[group].key, 0);
-        self.states[slot.idx()].stage_state.expected.reserve(range.len());
-        for party in range.map(PartyId::at) {
-            let (luck, marks) = (stream.uniform(), self.states[slot.idx()].readers.marks[party.idx()]);
-            let comes = luck < turnout.value();
-            if marks.only(Flags::MAY_ACT | Flags::READ, Flags::NONE) && (comes || self.is_active(party, slot)) {
-                self.finished_reads.push((party, slot));
-            } else if comes && marks.any(Flags::MAY_ACT) {
-                let day = self.now + Ticks((luck / turnout.value() * window) as u32);
-                self.states[slot.idx()].stage_state.expected.push(Reverse((day, party)));
+        let (turnout, mut numbers) =
+            (turnout.value(), std::mem::take(&mut self.reading_queue.independent_schedule.bench.numbers));
+        // More than this come about once in a billion times.
+        let most = turnout * range.len() as f64 + 6.0 * math::sqrt(range.len() as f64);
+        self.states[slot.idx()].stage_state.expected.reserve(range.len().min(most as usize));
+        for batch in reader_batches(range) {
+            stream.fill(&mut numbers[..batch.len()]);
+            for (party, luck) in batch.map(PartyId::at).zip(&numbers) {
+                let (comes, marks) = (*luck < turnout, self.states[slot.idx()].readers.marks[party.idx()]);
+                if marks.only(Flags::MAY_ACT | Flags::READ, Flags::NONE) && (comes || self.is_active(party, slot)) {
+                    self.finished_reads.push((party, slot));
+                } else if comes && marks.any(Flags::MAY_ACT) {
+                    let day = self.now + Ticks((luck / turnout * window) as u32);
+                    self.states[slot.idx()].stage_state.expected.push(Reverse((day, party)));
+                }
             }
         }
+        self.reading_queue.independent_schedule.bench.numbers = numbers;
         self.states[slot.idx()].stage_state.expected.sort_unstable();
     }
 
     /// Those whose day it is read the proposal, and may act.
-    pub(in crate::world) fn process_due_turnout(&mut self) {
+    pub(crate) fn process_due_turnout(&mut self) {
         let World { scenario, open_proposals, states, finished_reads, events, rng: dice, parties, proposals, now, .. } = self;
-        if scenario.groups.iter().all(|group| group.turnout.is_none()) {
-            return;
-        }
         let minds = JudgementContext { scenario, dice, parties, proposals };
         for slot in open_proposals.open() {
             let state = &mut states[slot.idx()];

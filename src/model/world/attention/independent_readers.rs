@@ -5,45 +5,39 @@
 
 use crate::event::Event;
 use crate::world::World;
-use crate::world::attention::read_schedule::{READER_BATCH_SIZE, ReadSchedule, reader_batches};
+use crate::world::attention::read_schedule::{READER_BATCH_SIZE, reader_batches};
 use crate::world::attention::readers::{Flags, Readers};
 use crate::world::decisions::slot::Slot;
 use folkmoot_base::dice::Purpose;
 use folkmoot_base::math;
+use folkmoot_base::math::simd::{MAX_FLAGS, Positions, vectorised};
 use folkmoot_base::units::{PartyId, Tick};
 use std::ops::Range;
 
 impl World<'_> {
     /// Before another stage asks: what those who read alone still need of the proposal.
     pub(in crate::world) fn save_reading_progress(&mut self, slot: Slot) {
-        let World { seats, states, reading_queue, proposals, .. } = self;
+        let World { seats, states, reading_queue, .. } = self;
         let state = &mut states[slot.idx()];
         let Some(body) = state.audience else { return };
-        let had = f64::from(state.stage_state.had(Tick::NEVER).0);
-        let stretch = proposals.need[state.proposal.idx()] / state.salience;
+        let (had, salience) = (f64::from(state.stage_state.had(Tick::NEVER).0), state.salience);
         for run in seats.runs(body).iter().filter(|run| self.scenario.groups[run.group].alone) {
-            let ReadSchedule { rates, bench, .. } = &mut reading_queue.independent_schedule;
-            for some in reader_batches(run.parties()) {
-                state.readers.work_out_all(some.clone(), stretch, &mut bench.numbers);
-                let Readers { marks, number, .. } = &mut state.readers;
-                let readers = marks[some.clone()].iter_mut().zip(&mut number[some.clone()]).zip(&rates[some]);
-                for ((marks, need), rate) in readers {
-                    if marks.take(Flags::QUEUED) {
-                        *need = (*need - rate * had) * state.salience;
-                    }
-                }
+            let Readers { marks, number, .. } = &mut state.readers;
+            let rates = &reading_queue.independent_schedule.rates[run.parties()];
+            for ((marks, need), rate) in marks[run.parties()].iter_mut().zip(&mut number[run.parties()]).zip(rates) {
+                let left = (*need - rate * had) * salience;
+                *need = if marks.take(Flags::QUEUED) { left } else { *need };
             }
         }
     }
 
     /// Attention that is owed is missing on everything that lies on the desk of a reader who reads each item alone.
-    pub(in crate::world) fn charge_reading_debts(&mut self) {
-        let World { reading_queue, states, proposals, open_proposals, now, .. } = self;
+    fn charge_reading_debts(&mut self) {
+        let World { reading_queue, states, open_proposals, now, .. } = self;
         reading_queue.independent_schedule.pay_debts(|party, lost| {
             for slot in open_proposals.open() {
                 let state = &mut states[slot.idx()];
                 if state.stage_state.stopped > *now && state.readers.has(party, Flags::QUEUED) {
-                    state.readers.work_out(party.idx(), proposals.need[state.proposal.idx()] / state.salience);
                     state.readers.number[party.idx()] += lost;
                 }
             }
@@ -51,7 +45,8 @@ impl World<'_> {
     }
 
     /// Reading of the day by those who read each item alone.
-    pub(in crate::world) fn read_independently(&mut self) {
+    pub(crate) fn read_independently(&mut self) {
+        self.charge_reading_debts();
         let World { reading_queue, states, finished_reads, events, now, .. } = self;
         let schedule = &mut reading_queue.independent_schedule;
         let (entries, mut bench) = (schedule.open(*now), std::mem::take(&mut schedule.bench));
@@ -64,31 +59,36 @@ impl World<'_> {
             }
             let had = f64::from(state.stage_state.had(tomorrow).0);
             let mut notes = schedule.notes(subject);
+            let (marks, number) = (&mut state.readers.marks[..], &mut state.readers.number[..]);
+            let (parties, errors) = (&mut bench.parties[..READER_BATCH_SIZE], &mut bench.numbers[..READER_BATCH_SIZE]);
             for some in readers.chunks(READER_BATCH_SIZE) {
                 let mut n_done = 0;
                 for (party, luck) in some {
                     let p = party.idx();
-                    if !state.readers.marks[p].only(Flags::QUEUED, Flags::LATENT) {
+                    if !marks[p].any(Flags::QUEUED) {
                         continue;
                     }
-                    let left = state.readers.number[p] - notes.rate(*party) * had;
+                    let left = number[p] - notes.rate(*party) * had;
                     if left <= 0.0 {
                         // At once: a reader may have been noted twice for a day.
-                        state.readers.marks[p].clear(Flags::QUEUED);
-                        (bench.parties[n_done], bench.numbers[n_done]) = (*party, *luck);
+                        marks[p].clear(Flags::QUEUED);
+                        marks[p].set(Flags::READ);
+                        (parties[n_done], errors[n_done]) = (*party, *luck);
                         n_done += 1;
                     } else {
                         notes.add((*party, *luck), left, tomorrow);
                     }
                 }
-                let errors = &mut bench.numbers[..n_done];
-                math::wide::normal_quantile(errors);
-                for (party, error) in bench.parties.iter().zip(errors) {
-                    state.readers.note_read(*party, *error);
-                    events.push(Event::Read(*party, proposal));
-                    if state.readers.has(*party, Flags::MAY_ACT) {
-                        finished_reads.push((*party, slot));
-                    }
+                let parties = &parties[..n_done];
+                math::wide::normal_quantile(&mut errors[..n_done]);
+                parties.iter().zip(&*errors).for_each(|(party, error)| number[party.idx()] = *error);
+                events.extend(parties.iter().map(|party| Event::Read(*party, proposal)));
+                // Nearly all may still act, and a list of known length is copied fastest.
+                let may_act = |party: &PartyId| marks[party.idx()].any(Flags::MAY_ACT);
+                if parties.iter().all(may_act) {
+                    finished_reads.extend(parties.iter().map(|party| (*party, slot)));
+                } else {
+                    finished_reads.extend(parties.iter().filter(|party| may_act(party)).map(|party| (*party, slot)));
                 }
             }
         }
@@ -110,36 +110,20 @@ impl World<'_> {
         let Readers { marks, number, .. } = &mut state.readers;
         let mut bench = std::mem::take(&mut schedule.bench);
         for some in reader_batches(range) {
-            let first = some.start;
-            let mut n_likely = 0;
-            let rates = schedule.rates[some.clone()].iter();
-            for ((p, (marks, need)), rate) in
-                some.clone().zip(marks[some.clone()].iter_mut().zip(&mut number[some.clone()])).zip(rates)
-            {
-                if marks.only(Flags::MAY_ACT | Flags::LATENT, Flags::READ) {
-                    marks.set(Flags::QUEUED);
-                    // Written in any case and kept if it counts: who is passed over cannot be foreseen, and a wrong guess costs more.
-                    (bench.parties[n_likely], bench.numbers[n_likely]) = (PartyId::at(p), *need);
-                    n_likely += usize::from(may_finish_in_time(*need, stretch, rate * days));
-                } else if marks.only(Flags::MAY_ACT, Flags::READ) {
-                    marks.set(Flags::QUEUED);
-                    *need /= salience;
-                    (bench.parties[n_likely], bench.numbers[n_likely]) = (PartyId::at(p), 1.0);
-                    n_likely += usize::from(*need < rate * days);
-                }
-            }
+            let (marks, needs) = (&mut marks[some.clone()], &mut number[some.clone()]);
+            let (rates, parties) = (&schedule.rates[some.clone()], &mut bench.parties[..]);
+            let n_in_time = vectorised(
+                #[inline(always)]
+                || {
+                    queue_unread(marks, needs, (stretch, salience));
+                    list_readers_in_time((marks, needs, rates), days, parties)
+                },
+            );
             luck.fill(&mut bench.luck[..some.len()]);
-            let logarithms = &mut bench.numbers[..n_likely];
-            math::wide::ln(logarithms);
+            let (first, luck) = (PartyId::at(some.start), &bench.luck[..needs.len()]);
             let mut notes = schedule.notes(subject);
-            for (party, logarithm) in bench.parties.iter().zip(logarithms) {
-                let p = party.idx();
-                if marks[p].take(Flags::LATENT) {
-                    number[p] = -stretch * *logarithm;
-                }
-                if number[p] < notes.rate(*party) * days {
-                    notes.add((*party, bench.luck[p - first]), number[p], *now);
-                }
+            for at in &parties[..n_in_time] {
+                notes.add((PartyId(first.0 + at.0), luck[at.idx()]), needs[at.idx()], *now);
             }
         }
         schedule.bench = bench;
@@ -151,7 +135,6 @@ impl World<'_> {
         let (state, schedule) = (&mut states[slot.idx()], &mut reading_queue.independent_schedule);
         let at = state.proposal.idx();
         let mut luck = rng.stream(Purpose::Judgement, proposals.lineage[at].0, self.scenario.groups[group].key, 0);
-        let stretch = proposals.need[at] / state.salience;
         // Objections are made in the evening, after the day's reading.
         let tomorrow = Tick(now.0 + 1);
         let had = f64::from(state.stage_state.had(tomorrow).0);
@@ -159,7 +142,6 @@ impl World<'_> {
         let mut notes = schedule.notes((slot, state.proposal));
         for some in reader_batches(range) {
             luck.fill(&mut bench.luck[..some.len()]);
-            state.readers.work_out_all(some.clone(), stretch, &mut bench.numbers);
             let Readers { marks, number, .. } = &mut state.readers;
             for (p, luck) in some.zip(&bench.luck) {
                 if marks[p].any(Flags::QUEUED) {
@@ -174,22 +156,35 @@ impl World<'_> {
     }
 }
 
-/// Whether `-stretch * ln(u)` may be below `reach`, without a logarithm: `-ln u >= 2 (1 - u) / (1 + u)` for u in (0, 1].
-fn may_finish_in_time(u: f64, stretch: f64, reach: f64) -> bool {
-    2.0 * (1.0 - u) * stretch < (1.0 + u) * reach
+/// Marks as queued the readers who may act and have not read the proposal, and sets the attention that each needs for it.
+///
+/// * `stretch`: the mean need, in items, at this `salience`.
+#[inline(always)]
+fn queue_unread(marks: &mut [Flags], needs: &mut [f64], (stretch, salience): (f64, f64)) {
+    for (marks, need) in marks.iter_mut().zip(needs) {
+        // Computing a logarithm for everybody is faster than picking out those who need one.
+        let drawn = -stretch * math::wide::logarithm(*need);
+        let (is_unread, left) = (marks.only(Flags::MAY_ACT, Flags::READ), *need / salience);
+        let queued = if marks.any(Flags::LATENT) { drawn } else { left };
+        *need = if is_unread { queued } else { *need };
+        marks.set_if(Flags::QUEUED, is_unread);
+        marks.clear(if is_unread { Flags::LATENT } else { Flags::NONE });
+    }
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_short_cut_never_passes_over_a_reader_who_comes_in_time() {
-        for k in 1..10_000 {
-            let u = f64::from(k) / 10_000.0;
-            let need = -0.7 * math::ln(u);
-            assert!(may_finish_in_time(u, 0.7, need * (1.0 + 1e-12)), "{u}");
+/// Lists, by their place in the batch, the unread readers who need less than so many days, and returns how many they are.
+#[inline(always)]
+fn list_readers_in_time((marks, needs, rates): (&[Flags], &[f64], &[f64]), days: f64, places: &mut [PartyId]) -> usize {
+    let mut n_listed = 0;
+    let chunks = marks.chunks(MAX_FLAGS).zip(needs.chunks(MAX_FLAGS)).zip(rates.chunks(MAX_FLAGS));
+    for (first, ((marks, needs), rates)) in (0..).step_by(MAX_FLAGS).zip(chunks) {
+        let readers = marks.iter().zip(needs).zip(rates);
+        for at in
+            Positions::of(readers.map(|((marks, need), rate)| marks.only(Flags::MAY_ACT, Flags::READ) & (*need < rate * days)))
+        {
+            places[n_listed] = PartyId(first | at as u32);
+            n_listed += 1;
         }
-        assert!(!may_finish_in_time(0.1, 1.0, 0.5), "and passes over those who do not");
     }
+    n_listed
 }

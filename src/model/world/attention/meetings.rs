@@ -18,6 +18,8 @@ pub(in crate::world) struct Agendas {
     pub(super) bodies: Vec<Agenda>,
     roster: Vec<PartyId>,
     audit: AuditOrder,
+    /// No meeting of any kind falls before this tick.
+    earliest_meeting: Tick,
 }
 
 /// The progress of an audit that a meeting must order.
@@ -65,6 +67,12 @@ impl Agendas {
         }
         self.roster.clear();
         self.audit = AuditOrder::NotDue;
+        self.reschedule();
+    }
+
+    /// The dates of meetings may have changed.
+    pub fn reschedule(&mut self) {
+        self.earliest_meeting = Tick(0);
     }
 
     /// Who is at the meeting under way.
@@ -88,6 +96,11 @@ impl Agendas {
 }
 
 impl World<'_> {
+    /// Returns whether a meeting may fall on this day.
+    pub(crate) fn may_hold_meeting(&self) -> bool {
+        self.agendas.earliest_meeting <= self.now
+    }
+
     /// Holds the meetings of the day. Objections come first, then proposals, until the slots are used up.
     ///
     /// What an attender has not read is read at the meeting, at the expense of the days that follow.
@@ -119,6 +132,18 @@ impl World<'_> {
                 self.hold_meeting((id, meets), regular.is_some(), first, reconvened);
             }
         }
+        self.agendas.earliest_meeting = self.next_possible_meeting();
+    }
+
+    fn next_possible_meeting(&self) -> Tick {
+        let called = self.agendas.bodies.iter().flat_map(|agenda| [agenda.special, agenda.reconvened]).flatten();
+        let tomorrow = self.now + Ticks(1);
+        let regular = self.scenario.bodies.iter().flat_map(|body| &body.meets).map(|meets| match meets.convening.schedule {
+            Schedule::Periodic => tomorrow + Ticks(meets.every.0.max(1) - 1 - tomorrow.0 % meets.every.0.max(1)),
+            Schedule::Calendar(_) => tomorrow,
+            Schedule::OnDemand => Tick::NEVER,
+        });
+        called.map(|sitting| sitting.on).chain(regular).min().unwrap_or(Tick::NEVER)
     }
 
     /// Returns whether an audit is held this morning: when it falls due, or else after the meeting that must order it.

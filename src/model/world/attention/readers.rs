@@ -7,10 +7,10 @@ use crate::reuse::take_and_refill;
 use crate::scenario::{Group, Scenario};
 use crate::world::attention::reading_queue::{ReadingAssignment, ReadingQueue};
 use crate::world::decisions::slot::Slot;
+use folkmoot_base::dice::Stream;
 use folkmoot_base::math;
-use folkmoot_base::units::PartyId;
+use folkmoot_base::units::{GroupId, PartyId};
 use std::mem::take;
-use std::ops::Range;
 
 /// What is true of a reader, yes or no.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -21,7 +21,7 @@ impl Flags {
     pub const NONE: Flags = Flags(0);
     /// The proposal lies unread on the reader's desk.
     pub const QUEUED: Flags = Flags(1);
-    /// What it needs is still the uniform number that its need follows from: few are read in time, so most are never worked out.
+    /// What it needs is still the uniform number that its need follows from. Never set with `QUEUED`.
     pub const LATENT: Flags = Flags(1 << 1);
     /// It has been read: what was read in one stage stays read.
     pub const READ: Flags = Flags(1 << 2);
@@ -50,6 +50,11 @@ impl Flags {
     /// Sets these.
     pub fn set(&mut self, marks: Flags) {
         self.0 |= marks.0;
+    }
+
+    /// Sets these if a condition holds, without a branch.
+    pub fn set_if(&mut self, marks: Flags, condition: bool) {
+        self.0 |= marks.0 * u8::from(condition);
     }
 
     /// A stage opens: whoever is there has a seat and may act, and what was objected in an earlier stage is past.
@@ -135,6 +140,8 @@ pub(in crate::world) struct Readers {
     pub luck: Vec<f64>,
     /// Groups whose numbers have been drawn.
     pub drawn: Vec<bool>,
+    /// The stream of errors of the group that read last, whose next reader is likely to find its number in the same block.
+    pub last_error_stream: Option<(GroupId, Stream)>,
 }
 
 impl Readers {
@@ -148,6 +155,7 @@ impl Readers {
             number: vec![0.0; n_parties],
             luck: vec![0.0; n_lucky],
             drawn: vec![false; scenario.groups.len()],
+            last_error_stream: None,
         }
     }
 
@@ -159,6 +167,7 @@ impl Readers {
             number: take(&mut self.number),
             luck: take(&mut self.luck),
             drawn: take_and_refill(&mut self.drawn, false),
+            last_error_stream: None,
         }
     }
 
@@ -184,26 +193,6 @@ impl Readers {
     pub fn work_out(&mut self, p: usize, stretch: f64) {
         if self.marks[p].take(Flags::LATENT) {
             self.number[p] = -stretch * math::ln(self.number[p]);
-        }
-    }
-
-    /// Works out what those of a range need on whose desks it lies.
-    ///
-    /// * `buffer`: as long as the range at least.
-    pub fn work_out_all(&mut self, range: Range<usize>, stretch: f64, buffer: &mut [f64]) {
-        let Readers { marks, number, .. } = self;
-        let mut found = 0;
-        for (marks, number) in marks[range.clone()].iter().zip(&number[range.clone()]) {
-            buffer[found] = *number;
-            found += usize::from(marks.only(Flags::QUEUED | Flags::LATENT, Flags::NONE));
-        }
-        let logarithms = &mut buffer[..found];
-        math::wide::ln(logarithms);
-        let mut logarithms = logarithms.iter();
-        for p in range {
-            if marks[p].any(Flags::QUEUED) && marks[p].take(Flags::LATENT) {
-                number[p] = -stretch * logarithms.next().expect("every one was worked out");
-            }
         }
     }
 
@@ -235,5 +224,5 @@ const MAX_SIZE_FOR_SINGLE_DRAWS: u32 = 8;
 
 /// Whether the errors of a group's members are drawn together and kept with the proposal.
 pub(in crate::world) fn caches_error_draws(group: &Group) -> bool {
-    !group.alone && group.count > MAX_SIZE_FOR_SINGLE_DRAWS
+    !group.alone && group.turnout.is_none() && group.count > MAX_SIZE_FOR_SINGLE_DRAWS
 }

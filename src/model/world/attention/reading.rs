@@ -41,13 +41,16 @@ impl JudgementContext<'_> {
         let (lineage, group) = (self.proposals.lineage[proposal.idx()].0, &self.scenario.groups[group]);
         let mut stream = self.dice.stream(Purpose::Reading, lineage, group.key, 0);
         for some in reader_batches(group.parties()) {
-            let drawn = &mut bench.numbers[..some.len()];
-            stream.fill(drawn);
-            for ((marks, number), drawn) in readers.marks[some.clone()].iter_mut().zip(&mut readers.number[some]).zip(drawn) {
-                let is_read = marks.any(Flags::READ);
-                *number = if is_read { *number } else { *drawn };
-                marks.set(if is_read { Flags::NONE } else { Flags::LATENT });
+            let (marks, numbers) = (&mut readers.marks[some.clone()], &mut readers.number[some]);
+            if marks.iter().fold(false, |any, marks| any | marks.any(Flags::READ)) {
+                let drawn = &mut bench.numbers[..marks.len()];
+                stream.fill(drawn);
+                let unread = numbers.iter_mut().zip(drawn).zip(&*marks).filter(|(_, marks)| !marks.any(Flags::READ));
+                unread.for_each(|((number, drawn), _)| *number = *drawn);
+            } else {
+                stream.fill(numbers);
             }
+            marks.iter_mut().for_each(|marks| marks.set_if(Flags::LATENT, !marks.any(Flags::READ)));
         }
         if caches_error_draws(group) {
             self.dice.fill(Purpose::Judgement, lineage, group.key, &mut readers.luck[group.parties()]);
@@ -57,7 +60,7 @@ impl JudgementContext<'_> {
 
     /// The uniform number that a reader's error of judgement follows from; anything for those who judge without error. One error
     /// per lineage and reader, the same in window, vote, appeal and resubmission: retrying buys no new dice.
-    fn judgement_error_draw(&self, state: &ProposalState, party: PartyId) -> f64 {
+    fn judgement_error_draw(&self, state: &mut ProposalState, party: PartyId) -> f64 {
         let p = party.idx();
         if state.readers.has(party, Flags::MAY_ERR) {
             return state.readers.luck[p];
@@ -65,9 +68,14 @@ impl JudgementContext<'_> {
         if self.parties.judging[p].blur <= 0.0 {
             return 0.5;
         }
-        let lineage = self.proposals.lineage[state.proposal.idx()].0;
-        let group = &self.scenario.groups[self.parties.group[p].idx()];
-        self.dice.uniform(Purpose::Judgement, lineage, group.key, group.place_of(party).into())
+        let (lineage, id) = (self.proposals.lineage[state.proposal.idx()].0, self.parties.group[p]);
+        let group = &self.scenario.groups[id.idx()];
+        let stream = match &mut state.readers.last_error_stream {
+            Some((last, stream)) if *last == id => stream,
+            other => &mut other.insert((id, self.dice.stream(Purpose::Judgement, lineage, group.key, 0))).1,
+        };
+        stream.seek(group.place_of(party).into());
+        stream.uniform()
     }
 
     /// A party has read the proposal; `false` if it had before.
@@ -120,7 +128,7 @@ impl World<'_> {
         state.stage_state.stopped = morning;
         for run in seats.runs(body) {
             let range = run.parties();
-            if !self.scenario.groups[run.group].alone {
+            if range.clone().next().is_some_and(|p| !reading_queue.is_independent_reader(PartyId::at(p))) {
                 range.clone().for_each(|p| state.readers.take_off(reading_queue, PartyId::at(p), slot));
             }
             state.readers.marks[range].iter_mut().for_each(|marks| marks.clear(Flags::MAY_ACT));
@@ -155,8 +163,8 @@ impl World<'_> {
         self.states[slot.idx()].salience = paper.salience;
     }
 
-    /// Reading of the day, outside meetings.
-    pub(crate) fn process_daily_reading(&mut self) {
+    /// Reading of the day by those who share their attention, outside meetings.
+    pub(crate) fn read_from_desks(&mut self) {
         let World { reading_queue, states, finished_reads, events, rng: dice, parties, proposals, .. } = self;
         let minds = JudgementContext { scenario: self.scenario, dice, parties, proposals };
         reading_queue.read_for_one_tick(|party, slot| {
@@ -168,8 +176,5 @@ impl World<'_> {
                 finished_reads.push((party, slot));
             }
         });
-        self.charge_reading_debts();
-        self.read_independently();
-        self.process_due_turnout();
     }
 }

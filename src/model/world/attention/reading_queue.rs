@@ -12,7 +12,7 @@
 //! What is left of a tick after an item is finished goes to the others in the same tick, solved exactly, in order of
 //! completion, ties by proposal. An independent reader gives every item the full rate: see `read_schedule`.
 
-use crate::reuse::{emptied, take_each};
+use crate::reuse::{ReusableBuffer, emptied};
 use crate::world::attention::read_schedule::ReadSchedule;
 use crate::world::decisions::slot::Slot;
 use folkmoot_base::units::{PartyId, ProposalId};
@@ -38,24 +38,70 @@ pub(in crate::world) struct ReadingAssignment {
     pub salience: f64,
 }
 
-/// The place of whoever reads each item alone.
+/// The place of whoever has no desk: see [`Scenario::shares_attention`](crate::scenario::Scenario::shares_attention).
 const INDEPENDENT_READER_INDEX: u32 = u32::MAX;
 
-/// The desks of all parties. Those who share their attention among their items have a place in its columns.
+/// The reading of one member who shares its attention among its items.
+#[derive(Clone, Debug)]
+struct Desk {
+    clock: f64,
+    /// Of the clock in a tick; infinite while attention is owed or the load has changed, so that the next tick looks closely.
+    speed: f64,
+    next_finish_clock: f64,
+    /// Items read in a tick.
+    rate: f64,
+    debt: f64,
+    party: PartyId,
+    unread_items: Vec<UnreadItem>,
+}
+
+impl Desk {
+    /// One tick of a reader who finishes something, owes attention or has other items than yesterday.
+    #[inline(never)]
+    fn read_closely(&mut self, finished: &mut impl FnMut(PartyId, Slot)) {
+        let owed = self.debt.min(self.rate);
+        self.debt -= owed;
+        let (mut left, mut speed) = (self.rate - owed, self.rate);
+        while !self.unread_items.is_empty() {
+            let divisor = self.unread_items.iter().map(|item| item.salience).sum::<f64>().max(1.0);
+            let until_next = (self.next_finish_clock - self.clock) * divisor;
+            if until_next > left {
+                (left, speed) = (left / divisor, speed / divisor);
+                break;
+            }
+            left -= until_next;
+            self.clock = self.next_finish_clock;
+            finished(self.party, self.remove_item_at(self.next_finished_item()).slot);
+        }
+        self.clock += left;
+        self.speed = if self.debt > 0.0 { f64::INFINITY } else { speed };
+    }
+
+    /// The item that is finished first; ties by proposal.
+    fn next_finished_item(&self) -> usize {
+        let order = |a: &UnreadItem, b: &UnreadItem| a.finish_clock.total_cmp(&b.finish_clock).then(a.proposal.cmp(&b.proposal));
+        self.unread_items.iter().enumerate().min_by(|a, b| order(a.1, b.1)).expect("the desk is not empty").0
+    }
+
+    fn remove_item_at(&mut self, at: usize) -> UnreadItem {
+        let item = self.unread_items.swap_remove(at);
+        if item.finish_clock <= self.next_finish_clock {
+            self.next_finish_clock = self.unread_items.iter().map(|item| item.finish_clock).fold(f64::INFINITY, f64::min);
+        }
+        self.speed = f64::INFINITY;
+        item
+    }
+}
+
+/// What all parties have to read.
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct ReadingQueue {
-    /// By party.
+    /// By party, the place of its desk.
     index_by_party: Vec<u32>,
-    /// By place, as all that follows.
-    party_by_index: Vec<PartyId>,
-    reading_rate: Vec<f64>,
-    attention_clock: Vec<f64>,
-    /// Of the clock in a tick; infinite while the load has changed since it was summed up, so that the next tick looks closely.
-    clock_speed: Vec<f64>,
-    total_salience: Vec<f64>,
-    next_finish_clock: Vec<f64>,
-    attention_debt: Vec<f64>,
-    unread_items: Vec<Vec<UnreadItem>>,
+    /// In party order.
+    desks: Vec<Desk>,
+    /// The item lists of an earlier run, for their room.
+    spare_lists: Vec<Vec<UnreadItem>>,
     /// The places of those who have arrived; empty where that is everybody.
     places_in_use: Vec<Range<usize>>,
     /// Of those who read each item alone.
@@ -66,14 +112,11 @@ impl ReadingQueue {
     /// Clears all desks and keeps their buffers.
     pub(in crate::world) fn clear(&mut self) {
         self.independent_schedule.clear();
-        let n_sharers = self.unread_items.len();
-        *self = ReadingQueue {
-            unread_items: take_each(&mut self.unread_items, n_sharers),
-            ..emptied!(self as ReadingQueue: index_by_party, party_by_index, reading_rate, attention_clock, clock_speed, total_salience, next_finish_clock, attention_debt, places_in_use; independent_schedule)
-        };
+        self.spare_lists.extend(self.desks.iter_mut().rev().map(|desk| desk.unread_items.emptied()));
+        *self = emptied!(self as ReadingQueue: index_by_party, desks, places_in_use; spare_lists, independent_schedule);
     }
 
-    /// The next party's desk: items read a tick, and whether each item gets that rate alone.
+    /// Adds the next party: the items that it reads in a tick, and whether it does without a desk.
     pub(in crate::world) fn add_reader(&mut self, rate: f64, alone: bool) {
         self.independent_schedule.rates.push(rate);
         if alone {
@@ -81,22 +124,14 @@ impl ReadingQueue {
             return;
         }
         let party = PartyId::at(self.index_by_party.len());
-        self.index_by_party.push(u32::try_from(self.party_by_index.len()).expect("parties are counted in u32"));
-        self.party_by_index.push(party);
-        self.reading_rate.push(rate);
-        self.attention_clock.push(0.0);
-        self.clock_speed.push(rate);
-        self.total_salience.push(0.0);
-        self.next_finish_clock.push(f64::INFINITY);
-        self.attention_debt.push(0.0);
-        if self.unread_items.len() < self.reading_rate.len() {
-            self.unread_items.push(Vec::with_capacity(8));
-        }
+        self.index_by_party.push(u32::try_from(self.desks.len()).expect("parties are counted in u32"));
+        let unread_items = self.spare_lists.pop().unwrap_or_else(|| Vec::with_capacity(8));
+        self.desks.push(Desk { clock: 0.0, speed: rate, next_finish_clock: f64::INFINITY, rate, debt: 0.0, party, unread_items });
     }
 
     /// Limits reading to these ranges of parties, so that rows kept for newcomers cost no time.
     pub(in crate::world) fn limit_to(&mut self, parties: impl Iterator<Item = Range<usize>>) {
-        let place = |party: usize| self.party_by_index.partition_point(|other| other.idx() < party);
+        let place = |party: usize| self.desks.partition_point(|desk| desk.party.idx() < party);
         self.places_in_use.clear();
         self.places_in_use.extend(parties.map(|parties| place(parties.start)..place(parties.end)));
     }
@@ -110,37 +145,33 @@ impl ReadingQueue {
     pub(in crate::world) fn set_rate(&mut self, party: PartyId, rate: f64) {
         self.independent_schedule.rates[party.idx()] = rate;
         if !self.is_independent_reader(party) {
-            let p = self.queue_index(party);
-            (self.reading_rate[p], self.clock_speed[p]) = (rate, rate);
+            let desk = self.desk_of(party);
+            (desk.rate, desk.speed) = (rate, f64::INFINITY);
         }
     }
 
-    /// The place of a sharer.
-    fn queue_index(&self, party: PartyId) -> usize {
-        self.index_by_party[party.idx()] as usize
+    fn desk_of(&mut self, party: PartyId) -> &mut Desk {
+        &mut self.desks[self.index_by_party[party.idx()] as usize]
     }
 
-    /// Whether a party reads each item alone.
+    /// Whether a party has no desk.
     pub(in crate::world) fn is_independent_reader(&self, party: PartyId) -> bool {
         self.index_by_party[party.idx()] == INDEPENDENT_READER_INDEX
     }
 
     /// Puts an item on the desk of a sharer that still needs `need` items' worth of attention.
     pub(in crate::world) fn enqueue_item(&mut self, party: PartyId, need: f64, paper: ReadingAssignment) {
-        let ReadingAssignment { slot, proposal, salience } = paper;
-        let p = self.queue_index(party);
-        let finish_clock = self.attention_clock[p] + need / salience;
-        self.unread_items[p].push(UnreadItem { finish_clock, salience, proposal, slot });
-        self.next_finish_clock[p] = self.next_finish_clock[p].min(finish_clock);
-        self.clock_speed[p] = f64::INFINITY;
+        let (ReadingAssignment { slot, proposal, salience }, desk) = (paper, self.desk_of(party));
+        let finish_clock = desk.clock + need / salience;
+        desk.unread_items.push(UnreadItem { finish_clock, salience, proposal, slot });
+        (desk.next_finish_clock, desk.speed) = (desk.next_finish_clock.min(finish_clock), f64::INFINITY);
     }
 
     /// Takes an item off the desk of a sharer; returns the attention that it still needed, `None` if it was not there.
     pub(in crate::world) fn withdraw_item(&mut self, party: PartyId, slot: Slot) -> Option<f64> {
-        let p = self.queue_index(party);
-        let at = self.unread_items[p].iter().position(|item| item.slot == slot)?;
-        let item = self.remove_item_at(p, at);
-        Some((item.finish_clock - self.attention_clock[p]) * item.salience)
+        let desk = self.desk_of(party);
+        let item = desk.remove_item_at(desk.unread_items.iter().position(|item| item.slot == slot)?);
+        Some((item.finish_clock - desk.clock) * item.salience)
     }
 
     /// Attention spent in a meeting or in judging is taken from the days that follow.
@@ -148,69 +179,24 @@ impl ReadingQueue {
         if self.is_independent_reader(party) {
             self.independent_schedule.charge(party, items);
         } else {
-            let p = self.queue_index(party);
-            self.attention_debt[p] += items;
+            let desk = self.desk_of(party);
+            (desk.debt, desk.speed) = (desk.debt + items, f64::INFINITY);
         }
     }
 
     /// One tick of reading by those who share. Calls `finished` for each item read, in party order, then in order of completion.
     pub(in crate::world) fn read_for_one_tick(&mut self, mut finished: impl FnMut(PartyId, Slot)) {
         for range in 0..self.places_in_use.len().max(1) {
-            for p in self.places_in_use.get(range).cloned().unwrap_or(0..self.party_by_index.len()) {
-                let reach = self.attention_clock[p] + self.clock_speed[p];
-                if self.next_finish_clock[p] > reach && self.attention_debt[p] <= 0.0 {
-                    self.attention_clock[p] = reach;
+            let places = self.places_in_use.get(range).cloned().unwrap_or(0..self.desks.len());
+            for desk in &mut self.desks[places] {
+                let reach = desk.clock + desk.speed;
+                if desk.next_finish_clock > reach {
+                    desk.clock = reach;
                 } else {
-                    self.advance_one_reader(p, &mut finished);
+                    desk.read_closely(&mut finished);
                 }
             }
         }
-    }
-
-    /// One tick of a reader who finishes something, owes attention or has other items than yesterday.
-    fn advance_one_reader(&mut self, p: usize, finished: &mut impl FnMut(PartyId, Slot)) {
-        self.update_clock_speed(p);
-        let owed = self.attention_debt[p].min(self.reading_rate[p]);
-        self.attention_debt[p] -= owed;
-        let mut left = self.reading_rate[p] - owed;
-        loop {
-            let divisor = self.total_salience[p].max(1.0);
-            let until_next = (self.next_finish_clock[p] - self.attention_clock[p]) * divisor;
-            if until_next > left {
-                self.attention_clock[p] += left / divisor;
-                return;
-            }
-            left -= until_next;
-            self.attention_clock[p] = self.next_finish_clock[p];
-            let at = self.next_finished_item(p).expect("an item is due, so the desk is not empty");
-            let item = self.remove_item_at(p, at);
-            self.update_clock_speed(p);
-            finished(self.party_by_index[p], item.slot);
-        }
-    }
-
-    /// The item that is finished first; ties by proposal.
-    fn next_finished_item(&self, p: usize) -> Option<usize> {
-        let order = |a: &UnreadItem, b: &UnreadItem| a.finish_clock.total_cmp(&b.finish_clock).then(a.proposal.cmp(&b.proposal));
-        self.unread_items[p].iter().enumerate().min_by(|a, b| order(a.1, b.1)).map(|(at, _)| at)
-    }
-
-    fn remove_item_at(&mut self, p: usize, at: usize) -> UnreadItem {
-        let item = self.unread_items[p].swap_remove(at);
-        if item.finish_clock <= self.next_finish_clock[p] {
-            self.next_finish_clock[p] = self.unread_items[p].iter().map(|item| item.finish_clock).fold(f64::INFINITY, f64::min);
-        }
-        self.clock_speed[p] = f64::INFINITY;
-        item
-    }
-
-    /// Brings load and pace up to date, once for all that came and went since.
-    fn update_clock_speed(&mut self, p: usize) {
-        if self.clock_speed[p] < f64::INFINITY {
-            return;
-        }
-        self.total_salience[p] = self.unread_items[p].iter().map(|item| item.salience).sum();
-        self.clock_speed[p] = self.reading_rate[p] / self.total_salience[p].max(1.0);
     }
 }
 

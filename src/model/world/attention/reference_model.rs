@@ -139,7 +139,8 @@ impl<'s> SideBySide<'s> {
 
     /// Who finishes what today: in the world, and in the reference.
     fn read(&mut self) -> [Vec<(PartyId, ProposalId)>; 2] {
-        self.world.process_daily_reading();
+        self.world.read_from_desks();
+        self.world.read_independently();
         let read = |event: &Event| if let Event::Read(party, proposal) = *event { Some((party, proposal)) } else { None };
         let (mut fast, mut slow): (Vec<_>, _) = (self.world.events.iter().filter_map(read).collect(), Vec::new());
         self.readers.iter_mut().for_each(|reader| reader.read(&self.topics, &mut slow));

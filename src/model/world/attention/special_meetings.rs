@@ -49,6 +49,7 @@ impl World<'_> {
         let is_waived = *is_notice_waivable && special.notice > Ticks(0) && n_for > 0 && n_for == n_members;
         let on = if is_waived { self.now } else { self.now + special.notice };
         self.agendas.bodies[body.idx()].special = Some(Sitting { on, notified_by: self.now });
+        self.agendas.reschedule();
         let proposal = self.states[slot.idx()].proposal;
         self.events.push(Event::MeetingCalled(body, proposal, caller, n_callers, on.0));
         if is_waived {

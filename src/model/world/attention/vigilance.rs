@@ -75,6 +75,11 @@ impl Concerns {
 }
 
 impl World<'_> {
+    /// Returns whether a body has let a proposal pass today.
+    pub(crate) fn has_passed_proposals(&self) -> bool {
+        !self.concerns.passed_today.is_empty()
+    }
+
     /// How people meet a request of this party.
     pub(in crate::world) fn initial_scrutiny(&self, source: &Source, cost: Money, proposer: PartyId) -> InitialScrutiny {
         let law = &self.scenario.organisation.vigilance;

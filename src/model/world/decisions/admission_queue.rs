@@ -37,6 +37,9 @@ impl World<'_> {
 
     /// The morning: what has waited enters, the oldest first, as far as there is room.
     pub(crate) fn admit_waiting(&mut self) {
+        if self.admission_queue.waiting.is_empty() {
+            return;
+        }
         let mut waiting = std::mem::take(&mut self.admission_queue.waiting);
         waiting.retain(|proposal| !self.try_admit_proposal(*proposal));
         self.admission_queue.waiting = waiting;
@@ -103,6 +106,7 @@ impl World<'_> {
     /// A proposal begins the route that is in force this morning.
     pub(super) fn enter_route(&mut self, proposal: ProposalId) {
         self.proposals.version[proposal.idx()] = self.root.route_version(self.version, self.kind_of(proposal));
+        self.routes[self.proposals.slot[proposal.idx()].idx()] = self.route_of(proposal);
         let first = route::begin(self.route_of(proposal), self.proposals.cost[proposal.idx()]);
         match self.skip_stages(proposal, first) {
             Step::Enter(stage) => self.stage_queues.join(proposal, stage, self.now),

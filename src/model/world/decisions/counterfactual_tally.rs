@@ -38,9 +38,10 @@ impl Counterfactual {
         });
     }
 
-    /// As if a reader in this run had done this instead, with all that it speaks for.
-    pub fn add_member_act(&mut self, state: &ProposalState, p: usize, run: u32, act: StageAction) {
-        self.update_tallies(act, run, |side| *side = *side + state.stage_state.carries(p));
+    /// With that much more of an act.
+    #[inline]
+    pub fn add_act(&mut self, act: StageAction, part: Side, run: u32) {
+        self.update_tallies(act, run, |side| *side = *side + part);
     }
 
     /// The sums that an act goes into.
@@ -90,7 +91,7 @@ mod tests {
         let mut without = Counterfactual::default();
         without.reset_to_actual(&state);
         without.remove_member_act(&state, 0, 0);
-        without.add_member_act(&state, 0, 0, StageAction::No);
+        without.add_act(StageAction::No, state.stage_state.carries(0), 0);
         assert_eq!([without.vote_count.yes.weight, without.vote_count.no.weight], [Weight(9), Weight(17)]);
     }
 }

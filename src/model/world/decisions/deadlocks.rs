@@ -26,10 +26,15 @@ impl Deadlocks {
 
 impl World<'_> {
     /// Finds the stages that have become locked or unlocked since the seats last changed.
+    #[inline]
     pub(crate) fn update_deadlocks(&mut self) {
-        if self.deadlocks.seats_version.replace(self.seats.version()) == Some(self.seats.version()) {
-            return;
+        if self.deadlocks.seats_version.replace(self.seats.version()) != Some(self.seats.version()) {
+            self.find_deadlocks();
         }
+    }
+
+    #[inline(never)]
+    fn find_deadlocks(&mut self) {
         self.deadlocks.is_locked_by_row.resize(self.seats.n_rows(), false);
         let sources = &self.scenario.sources;
         for (at, source) in sources.iter().enumerate() {

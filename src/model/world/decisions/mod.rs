@@ -15,6 +15,7 @@ pub(super) mod pivotal;
 pub(super) mod proposal_state;
 pub(super) mod proposals;
 pub(super) mod recusal;
+mod seat_run_actions;
 mod skipped_stages;
 pub(super) mod slot;
 pub(super) mod stage_endings;

@@ -27,6 +27,11 @@ impl OpenProposals {
         &self.accepted
     }
 
+    /// Whether anything waits to be carried out, or has been decided today.
+    pub fn has_outcomes(&self) -> bool {
+        !self.accepted.is_empty() || !self.decided_today.is_empty()
+    }
+
     /// Proposals that have left their route so far.
     pub fn n_decided(&self) -> usize {
         self.n_decided
@@ -65,6 +70,9 @@ impl World<'_> {
             Some(state) => state.restart(proposal),
             None => self.states.push(ProposalState::new(proposal, self.scenario)),
         }
+        let route = self.route_of(proposal);
+        self.routes.resize(self.states.len(), route);
+        self.routes[slot.idx()] = route;
         self.open_proposals.open_slots.push(slot);
         slot
     }

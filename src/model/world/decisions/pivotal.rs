@@ -6,59 +6,14 @@
 
 use crate::event::Event;
 use crate::world::World;
-use crate::world::attention::readers::{Flags, Readers, StageAction};
+use crate::world::attention::readers::{Flags, StageAction};
 use crate::world::decisions::counterfactual_tally::Counterfactual;
+use crate::world::decisions::seat_run_actions::SeatRunActions;
 use crate::world::decisions::stage_state::NO_SEAT_RUN;
 use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
 use folkmoot_base::rules::route::{self, Ending, Judge, Stage, Step};
 use folkmoot_base::rules::{Asks, Facts, Side};
 use folkmoot_base::units::{BodyId, GroupId, PartyId, Ticks, Weight};
-use std::ops::Range;
-
-/// What the seats of one run did, by act: in one walk over them, so that single seats are looked at only where one may count.
-#[derive(Clone, Copy, Debug)]
-struct SeatRunActions {
-    /// Those who did it.
-    totals_by_act: [Side; StageAction::ALL.len()],
-    /// The heaviest of them.
-    heaviest_by_act: [Option<(Weight, usize)>; StageAction::ALL.len()],
-}
-
-impl SeatRunActions {
-    /// Of the readers in a range who are entitled, or were when they acted.
-    fn from_state(state: &ProposalState, range: Range<usize>) -> SeatRunActions {
-        let (first, weights) = (range.start, state.stage_state.weight.of(range.clone()));
-        match state.stage_state.mandates.is_empty() {
-            true => SeatRunActions::from_readers(&state.readers, range, |p| Side { seats: 1, weight: weights[p - first] }),
-            false => SeatRunActions::from_readers(&state.readers, range, |p| state.stage_state.carries(p)),
-        }
-    }
-
-    #[inline]
-    fn from_readers(readers: &Readers, range: Range<usize>, carries: impl Fn(usize) -> Side) -> SeatRunActions {
-        let mut conduct = SeatRunActions {
-            totals_by_act: [Side::default(); StageAction::ALL.len()],
-            heaviest_by_act: [None; StageAction::ALL.len()],
-        };
-        // What is heavier than the heaviest so far: the first of equals is kept.
-        let mut bars = [Weight(0); StageAction::ALL.len()];
-        let seats = readers.act[range.clone()].iter().zip(&readers.marks[range.clone()]);
-        for (p, (act, marks)) in range.zip(seats) {
-            let (at, carried) = (*act as usize, carries(p));
-            conduct.totals_by_act[at] = conduct.totals_by_act[at] + carried;
-            if carried.weight >= bars[at] && marks.any(Flags::SEATED) {
-                bars[at] = carried.weight + Weight(1);
-                conduct.heaviest_by_act[at] = Some((carried.weight, p));
-            }
-        }
-        conduct
-    }
-
-    /// Whether anybody did anything.
-    fn has_any_action(&self) -> bool {
-        self.totals_by_act.iter().skip(1).any(|side| side.seats > 0)
-    }
-}
 
 /// What a member can do in a stage, as far as the rule counts it. Whether an objection that others judge would stand is not for
 /// its author to say, so it turns nothing.
@@ -98,11 +53,10 @@ impl PivotalityCache {
         state: &ProposalState,
         conduct: &SeatRunActions,
         acts: &[StageAction],
-        mut trial: impl FnMut(usize) -> bool,
+        mut trial: impl FnMut(StageAction, Side) -> bool,
     ) -> bool {
         let mut turns = |act: &StageAction| {
-            let heaviest = conduct.heaviest_by_act[*act as usize];
-            heaviest.is_some_and(|(weight, p)| self.is_decisive(*act, weight, || trial(p)))
+            conduct.heaviest(*act).is_some_and(|weight| self.is_decisive(*act, weight, || trial(*act, Side { seats: 1, weight })))
         };
         !state.stage_state.mandates.is_empty() || acts.iter().any(&mut turns)
     }
@@ -186,9 +140,10 @@ impl World<'_> {
     }
 
     /// Tells who was decisive in a stage that ends like this, then who could have been.
+    #[inline(never)]
     pub(in crate::world) fn record_pivotality(&mut self, stage: &Stage, slot: Slot, ending: Ending) {
         let state = &self.states[slot.idx()];
-        let Some(body) = self.seats.row(state.stage_state.row).body.filter(|_| !self.pivot_buffers.disabled) else { return };
+        let Some(body) = self.seats.row(state.stage_state.row).body else { return };
         let at = state.proposal.idx();
         let route = self.route_of(state.proposal);
         let fate = |ending| {
@@ -228,11 +183,11 @@ impl World<'_> {
         let (row, readers) = (seats.row(state.stage_state.row), &state.readers);
         let acts = possible_acts(frame.stage);
         for ((idx, run), conduct) in (0..).zip(seats.runs(body)).zip(seat_run_actions) {
-            let mut turns_by_another_act = |p: usize| {
-                acts.iter().filter(|act| **act != readers.act[p]).any(|act| {
+            let mut turns_by_another_act = |own: StageAction, carried: Side| {
+                acts.iter().filter(|act| **act != own).any(|act| {
                     counterfactual.reset_to_actual(state);
-                    counterfactual.remove_member_act(state, p, idx);
-                    counterfactual.add_member_act(state, p, idx, *act);
+                    counterfactual.subtract_act(own, carried, idx);
+                    counterfactual.add_act(*act, carried, idx);
                     frame.changes_next_step(counterfactual)
                 })
             };
@@ -241,9 +196,12 @@ impl World<'_> {
                 continue;
             }
             for p in run.up_to(row.seats) {
-                let (act, weight) = (readers.act[p], state.stage_state.carries(p).weight);
+                let (act, carried @ Side { weight, .. }) = (readers.act[p], state.stage_state.carries(p));
                 let may = || parties.active[p] && readers.marks[p].any(Flags::SEATED) && !state.stage_state.is_spoken_for(p);
-                if !trials.is_ruled_out(act, weight) && may() && trials.is_decisive(act, weight, || turns_by_another_act(p)) {
+                if !trials.is_ruled_out(act, weight)
+                    && may()
+                    && trials.is_decisive(act, weight, || turns_by_another_act(act, carried))
+                {
                     events.push(Event::CouldTurn(PartyId::at(p), state.proposal));
                 }
             }
@@ -265,21 +223,22 @@ impl World<'_> {
         let (proposal, readers) = (state.proposal, &state.readers);
         for (group, run) in (0..).map(GroupId).zip(&state.stage_state.run_of).filter(|(_, run)| **run != NO_SEAT_RUN) {
             let conduct = &seat_run_actions[*run as usize];
-            if !conduct.has_any_action() {
+            if conduct.totals().next().is_none() {
                 continue;
             }
             without.reset_to_actual(state);
-            StageAction::ALL.iter().for_each(|act| without.subtract_act(*act, conduct.totals_by_act[*act as usize], *run));
+            conduct.totals().for_each(|(act, total)| without.subtract_act(act, total, *run));
             let mut together = frame.changes_next_step(without).then_some(Event::GroupDecisive(group, proposal));
-            let mut turns = |p: usize| {
+            let mut turns = |act: StageAction, carried: Side| {
                 without.reset_to_actual(state);
-                without.remove_member_act(state, p, *run);
+                without.subtract_act(act, carried, *run);
                 frame.changes_next_step(without)
             };
             let mut trials = PivotalityCache::EMPTY;
             if trials.may_any_be_pivotal(state, conduct, &StageAction::ALL[1..], &mut turns) {
                 for p in self.scenario.groups[group.idx()].parties().filter(|p| readers.act[*p] != StageAction::None) {
-                    if trials.is_decisive(readers.act[p], state.stage_state.carries(p).weight, || turns(p)) {
+                    let (act, carried) = (readers.act[p], state.stage_state.carries(p));
+                    if trials.is_decisive(act, carried.weight, || turns(act, carried)) {
                         events.push(Event::Decisive(PartyId::at(p), proposal));
                     }
                     events.extend(together.take());

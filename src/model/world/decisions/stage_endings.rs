@@ -55,9 +55,11 @@ impl<'s> World<'s> {
     }
 
     /// The stage of the route that a standing is in.
+    #[inline]
     pub(in crate::world) fn stage(&self, slot: Slot) -> &'s Stage {
         let ProposalState { proposal, stage_state: StageState { stage, .. }, .. } = self.states[slot.idx()];
-        &self.route_of(proposal)[stage.idx()]
+        debug_assert!(std::ptr::eq(self.routes[slot.idx()], self.route_of(proposal)), "the slot has its proposal's route");
+        &self.routes[slot.idx()][stage.idx()]
     }
 
     /// The stage that is open for a proposal, or the last that was.
@@ -152,7 +154,9 @@ impl<'s> World<'s> {
         // Bonds of objections that nobody ruled on are paid back.
         self.release_bonds(slot, None, true);
         let stage = self.stage(slot);
-        self.record_pivotality(stage, slot, ending);
+        if self.records_pivotality() {
+            self.record_pivotality(stage, slot, ending);
+        }
         let part = self.record_turnout(stage, slot);
         self.note_participation(stage, slot);
         self.states[slot.idx()].stage_state.took_part = part;

@@ -12,6 +12,7 @@ use folkmoot_base::units::{GroupId, ProposalId, StageId};
 
 impl World<'_> {
     /// Opens a stage this morning.
+    #[inline(never)]
     pub(in crate::world) fn open_stage(&mut self, proposal: ProposalId, stage_id: StageId) {
         let slot = self.proposals.slot[proposal.idx()];
         let row_idx = self.stage_row_of(proposal, stage_id);

@@ -32,6 +32,11 @@ impl Arrivals {
         self.n_encountered
     }
 
+    /// Returns the uniform number of the source's idea `number`.
+    pub fn draw_uniform(&mut self, purpose: Purpose, number: u32) -> f64 {
+        self.rngs.draw_uniform(purpose, number)
+    }
+
     /// Returns the next number of a stream that yields nothing by itself.
     pub fn take_number(&mut self) -> u32 {
         self.next_id += 1;
@@ -141,7 +146,13 @@ impl World<'_> {
         }
     }
 
+    /// Returns whether any source has an idea in this tick.
+    pub(crate) fn has_due_ideas(&self) -> bool {
+        self.arrivals.iter().any(|arrivals| arrivals.next_time < f64::from(self.now.0 + 1))
+    }
+
     /// The source's next idea if it comes in this tick.
+    #[inline(never)]
     pub(crate) fn next_idea(&mut self, source: SourceId) -> Option<Idea> {
         loop {
             let Arrivals { rngs, next_id: next, next_time, .. } = &mut self.arrivals[source.idx()];

@@ -71,10 +71,15 @@ impl<'s> World<'s> {
     }
 
     /// The first thing in the morning: changes expire, gates are read, changes begin, members come and go, and motions are brought.
+    #[inline]
     pub(crate) fn evolve(&mut self) {
-        if !self.evolves {
-            return;
+        if self.evolves {
+            self.apply_due_changes();
         }
+    }
+
+    #[inline(never)]
+    fn apply_due_changes(&mut self) {
         let (mut triggered, mut begun, mut switched) = <(ChangeSet, ChangeSet, ChangeSet)>::default();
         for (id, _) in self.all_changes() {
             switched = switched.with(id, self.expire_if_due(id));
@@ -217,6 +222,7 @@ impl<'s> World<'s> {
         }
         self.scenario = self.root.version(version);
         self.seats.set_rules_version(version);
+        self.agendas.reschedule();
         self.rescale_arrivals(before);
         self.withdraw_lost_seats(before);
         for (at, group) in self.root.groups.iter().enumerate() {

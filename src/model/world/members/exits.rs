@@ -68,6 +68,11 @@ impl Exits {
 }
 
 impl World<'_> {
+    /// Returns whether a pledge without tranches may be due: on the first day, or from a funder who joins later.
+    pub(crate) fn may_receive_pledges(&self) -> bool {
+        self.now == Tick(0) || self.roster.has_late_funders()
+    }
+
     /// Pays in the tranches that are due. Funders below their renewal threshold keep theirs, and so does whoever is on its way out.
     pub(crate) fn pay_in_due_tranches(&mut self) {
         if self.roster.has_late_funders() || self.scenario.groups.iter().any(|group| self.due_tranche(group, Tick(0)).is_some()) {

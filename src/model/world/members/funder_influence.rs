@@ -4,11 +4,12 @@
 //!
 #![doc = include_str!("../../odd/leverage.md")]
 
-use crate::reuse::reusable;
-use crate::scenario::{BodyKind, Tranches};
+use crate::reuse::{ReusableBuffer, reusable};
+use crate::scenario::Tranches;
+use crate::world::features::leans_towards_funders;
 use crate::world::{Funder, World};
 use folkmoot_base::rules::exit;
-use folkmoot_base::units::{Money, Point, Tick};
+use folkmoot_base::units::{Money, Point, VersionId, moved};
 
 /// Where the leaders' wishes are drawn to: `(1 - weight) * own + pull`.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -24,9 +25,22 @@ struct FunderPull {
 pub(in crate::world) struct FunderInfluence {
     bias: FunderPull,
     dependency_by_funder: Vec<f64>,
+    /// What each funder would be paid if it left, in major units.
+    payouts: Vec<f64>,
+    /// What `payouts` were computed from; `None` if they must be computed again.
+    payout_basis: Option<PayoutBasis>,
 }
 
-reusable!(FunderInfluence: dependency_by_funder);
+/// All that the payouts of leavers depend on, as long as nobody keeps the exit terms of other rules.
+#[derive(Clone, Copy, PartialEq, Eq)]
+struct PayoutBasis {
+    treasury_revision: u64,
+    n_gone: usize,
+    version: VersionId,
+    is_locked_up: bool,
+}
+
+reusable!(FunderInfluence: dependency_by_funder, payouts);
 
 impl FunderInfluence {
     /// A point as it looks to somebody who leans.
@@ -45,39 +59,71 @@ impl World<'_> {
     /// Takes stock of who depends on whom this morning.
     pub(crate) fn update_funder_influence(&mut self) {
         let scenario = self.scenario;
-        let law = &scenario.organisation.leverage;
         self.funder_influence.bias = FunderPull::default();
         // Who leans is moved every day; nobody else asks but metrics, at reporting dates.
-        let leans = law.deference.num > 0 && scenario.bodies.iter().any(|body| body.kind == BodyKind::TopLevelCell);
-        let reported = (self.now.0 + 1).is_multiple_of(scenario.report_every.0.max(1)) || self.now.0 + 1 >= scenario.horizon.0;
-        if !leans && !reported {
-            return;
+        let leans = self.features.deference && (!self.evolves || leans_towards_funders(scenario));
+        let is_reported = |end: u32| end.is_multiple_of(scenario.report_every.0.max(1)) || end >= scenario.horizon.0;
+        if leans || is_reported(self.now.0 + 1) {
+            self.update_payouts();
+            if self.update_dependency() && leans {
+                self.update_pull();
+            }
         }
-        let mut dependency = std::mem::take(&mut self.funder_influence.dependency_by_funder);
-        dependency.clear();
-        dependency.extend((0..self.treasury.funders().len()).map(|funder| self.promised_funding(funder).major()));
-        let days = scenario.clock.days(self.now.since(Tick(0)));
+    }
+
+    fn update_payouts(&mut self) {
+        let basis = PayoutBasis {
+            treasury_revision: self.treasury.revision(),
+            n_gone: self.exits.n_gone(),
+            version: self.version,
+            is_locked_up: self.now.0 < self.scenario.organisation.exit.lock_up.0,
+        };
+        let basis = Some(basis).filter(|_| !self.evolves || self.exits.notices().is_empty());
+        let payout = |world: &Self, funder| world.payout_if_leaving(funder).major();
+        if std::mem::replace(&mut self.funder_influence.payout_basis, basis).is_none_or(|before| Some(before) != basis) {
+            let mut payouts = self.funder_influence.payouts.emptied();
+            payouts.extend((0..self.treasury.funders().len()).map(|funder| payout(self, funder)));
+            self.funder_influence.payouts = payouts;
+        }
+        let fresh = (0..self.treasury.funders().len()).map(|funder| payout(self, funder));
+        debug_assert!(fresh.eq(self.funder_influence.payouts.iter().copied()), "payouts are up to date");
+    }
+
+    /// Returns whether the organisation depends on any funder at all.
+    fn update_dependency(&mut self) -> bool {
+        let organisation = &self.scenario.organisation;
+        let horizon = organisation.leverage.horizon.in_days();
+        let mut dependency = self.funder_influence.dependency_by_funder.emptied();
+        let mut promised = 0.0;
+        if self.features.tranches {
+            dependency.extend((0..self.treasury.funders().len()).map(|funder| self.promised_funding(funder).major()));
+            promised = dependency.iter().sum();
+        }
+        dependency.resize(self.treasury.funders().len(), 0.0);
+        let days = f64::from(self.now.0) * self.days_per_tick;
         let daily = (self.treasury.spent() + self.treasury.diverted()).major() / days.max(1.0);
-        let income = scenario.organisation.treasury.income;
-        let income = income.map_or(0.0, |income| income.amount.major() * law.horizon.in_days() / income.every.in_days());
-        let coming = self.treasury.at_hand().major() + dependency.iter().sum::<f64>() + income;
-        let planned = coming.min(daily * law.horizon.in_days());
-        for (funder, withheld) in dependency.iter_mut().enumerate() {
-            *withheld += self.payout_if_leaving(funder).major();
-            *withheld = if planned > 0.0 { (1.0 - (coming - *withheld) / planned).clamp(0.0, 1.0) } else { 0.0 };
+        let income = organisation.treasury.income.map_or(0.0, |income| income.amount.major() * horizon / income.every.in_days());
+        let coming = self.treasury.at_hand().major() + promised + income;
+        let (planned, mut is_dependent) = (coming.min(daily * horizon), false);
+        for (dependency, payout) in dependency.iter_mut().zip(&self.funder_influence.payouts) {
+            let left = coming - (*dependency + payout);
+            let is_needed = left < planned && planned > 0.0;
+            *dependency = if is_needed { (1.0 - left / planned).clamp(0.0, 1.0) } else { 0.0 };
+            is_dependent |= is_needed;
         }
         self.funder_influence.dependency_by_funder = dependency;
-        if !leans {
-            return;
-        }
-        let deference = law.deference.value();
-        let total: f64 = self.funder_influence.dependency_by_funder.iter().sum::<f64>() * deference;
+        is_dependent
+    }
+
+    fn update_pull(&mut self) {
+        let FunderInfluence { bias, dependency_by_funder, .. } = &mut self.funder_influence;
+        let deference = self.scenario.organisation.leverage.deference.value();
+        let total: f64 = dependency_by_funder.iter().sum::<f64>() * deference;
         let scale = if total > 1.0 { deference / total } else { deference };
-        for (funder, dependency) in self.treasury.funders().iter().zip(&self.funder_influence.dependency_by_funder) {
+        for (funder, dependency) in self.treasury.funders().iter().zip(&*dependency_by_funder).filter(|(_, own)| **own > 0.0) {
             let share = scale * dependency;
-            let ideal = self.ideal_points.of(funder.party);
-            self.funder_influence.bias.weight += share;
-            self.funder_influence.bias.ideal_sum.iter_mut().zip(ideal).for_each(|(pull, axis)| *pull += share * axis);
+            bias.weight += share;
+            bias.ideal_sum = moved(&bias.ideal_sum, &self.ideal_points.of(funder.party).map(|axis| share * axis));
         }
     }
 

@@ -4,67 +4,77 @@ use crate::reuse::ReusableBuffer;
 use folkmoot_base::units::{MAX_AXES, PartyId, Point};
 use std::ops::Range;
 
-/// Parties whose distances are worked out at a time.
-const DISTANCE_BATCH_SIZE: usize = 64;
-
 /// The ideal points of all parties. Axes that the scenario does not use are 0 everywhere.
 #[derive(Clone, Debug, Default)]
 pub struct Ideals {
-    n_axes: usize,
+    /// Whether the last two axes have columns. The first two always do, so that the usual case needs no loop over axes.
+    has_all_axes: bool,
     coordinates: [Vec<f64>; MAX_AXES],
 }
 
 impl Ideals {
     /// Forgets everybody and keeps the buffers.
     pub(in crate::world) fn restart(&mut self, n_axes: usize) {
-        *self = Ideals { n_axes, coordinates: self.coordinates.each_mut().map(ReusableBuffer::emptied) };
+        *self = Ideals { has_all_axes: n_axes > 2, coordinates: self.coordinates.each_mut().map(ReusableBuffer::emptied) };
+    }
+
+    fn columns(&mut self) -> &mut [Vec<f64>] {
+        &mut self.coordinates[..if self.has_all_axes { MAX_AXES } else { 2 }]
     }
 
     /// The next party.
     pub(in crate::world) fn push(&mut self, point: &Point) {
-        self.coordinates.iter_mut().zip(point).take(self.n_axes).for_each(|(column, axis)| column.push(*axis));
+        self.columns().iter_mut().zip(point).for_each(|(column, axis)| column.push(*axis));
     }
 
     /// Two rows exchange their points.
     pub(in crate::world) fn swap(&mut self, one: PartyId, other: PartyId) {
-        self.coordinates[..self.n_axes].iter_mut().for_each(|column| column.swap(one.idx(), other.idx()));
+        self.columns().iter_mut().for_each(|column| column.swap(one.idx(), other.idx()));
     }
 
     /// What a party wants.
+    #[inline]
     pub fn of(&self, party: PartyId) -> Point {
-        let mut point = Point::default();
-        point.iter_mut().zip(&self.coordinates[..self.n_axes]).for_each(|(axis, column)| *axis = column[party.idx()]);
-        point
+        let ([x, y, z, w], p) = (&self.coordinates, party.idx());
+        if self.has_all_axes { [x[p], y[p], z[p], w[p]] } else { [x[p], y[p], 0.0, 0.0] }
     }
 
     /// By how much a party is nearer to `there` than to `here`: difference of squared distances.
     #[inline(always)]
     pub(in crate::world) fn squared_distance_gain(&self, party: PartyId, here: &Point, there: &Point) -> f64 {
-        let places = here.iter().zip(there);
-        let (here, there) =
-            self.coordinates[..self.n_axes].iter().zip(places).fold((0.0, 0.0), |sums, (column, (here, there))| {
-                let (from_here, from_there) = (here - column[party.idx()], there - column[party.idx()]);
-                (sums.0 + from_here * from_here, sums.1 + from_there * from_there)
-            });
-        here - there
+        let ([x, y, z, w], p) = (&self.coordinates, party.idx());
+        let gain = |at: &[f64]| squared_distance(here, at) - squared_distance(there, at);
+        if self.has_all_axes { gain(&[x[p], y[p], z[p], w[p]]) } else { gain(&[x[p], y[p]]) }
     }
 
-    /// Squared distances of consecutive parties from a point: calls `met` with some of them at a time.
-    pub(in crate::world) fn visit_distances(&self, range: Range<usize>, from: &Point, mut met: impl FnMut(Range<usize>, &[f64])) {
-        let mut sums = [0.0; DISTANCE_BATCH_SIZE];
-        for start in range.clone().step_by(DISTANCE_BATCH_SIZE) {
-            let some = start..range.end.min(start + DISTANCE_BATCH_SIZE);
-            let sums = &mut sums[..some.len()];
-            sums.fill(0.0);
-            for (column, from) in self.coordinates[..self.n_axes].iter().zip(*from) {
-                for (sum, at) in sums.iter_mut().zip(&column[some.clone()]) {
-                    let apart = from - at;
-                    *sum += apart * apart;
-                }
+    /// Calls `visit` for consecutive parties, with the party's item of `rows` and its squared distance from a point.
+    #[inline(always)]
+    pub(in crate::world) fn visit_distances<T>(
+        &self,
+        range: Range<usize>,
+        from: Point,
+        rows: impl Iterator<Item = T>,
+        mut visit: impl FnMut(T, f64),
+    ) {
+        let [x, y, z, w] = &self.coordinates;
+        let rows = rows.zip(x[range.clone()].iter().zip(&y[range.clone()]));
+        if self.has_all_axes {
+            for ((row, (x, y)), (z, w)) in rows.zip(z[range.clone()].iter().zip(&w[range])) {
+                visit(row, squared_distance(&from, &[*x, *y, *z, *w]));
             }
-            met(some, sums);
+        } else {
+            for (row, (x, y)) in rows {
+                visit(row, squared_distance(&from, &[*x, *y]));
+            }
         }
     }
+}
+
+/// Over as many axes as `at` has, which is at least one.
+#[inline(always)]
+fn squared_distance(from: &Point, at: &[f64]) -> f64 {
+    let square = |axis: usize| (from[axis] - at[axis]) * (from[axis] - at[axis]);
+    (1..at.len()).fold(square(0), |sum, axis| sum + square(axis))
 }
 
 #[cfg(test)]
@@ -74,22 +84,23 @@ mod tests {
 
     #[test]
     fn many_distances_have_the_bits_of_one() {
-        let mut ideals = Ideals::default();
-        ideals.restart(3);
-        let points: Vec<Point> = (0..150).map(|k| [f64::from(k) / 7.0, -1.0 / f64::from(k + 1), f64::from(k * k), 0.0]).collect();
-        points.iter().for_each(|point| ideals.push(point));
-        let from = [1.0 / 3.0, 0.1, -2.0, 0.0];
-        let mut together = vec![0.0; 150];
-        ideals.visit_distances(3..150, &from, |some, distances| together[some].copy_from_slice(distances));
-        for (p, point) in points.iter().enumerate().skip(3) {
-            let party = PartyId(p as u32);
-            let alone = distance_squared(&from, point);
-            assert_eq!(ideals.of(party).map(f64::to_bits), point.map(f64::to_bits));
-            assert_eq!(alone.to_bits(), together[p].to_bits());
-            let other = [0.5, 0.0, 3.0, 0.0];
-            let nearer = alone - distance_squared(&other, point);
-            assert_eq!(nearer.to_bits(), ideals.squared_distance_gain(party, &from, &other).to_bits());
+        for n_axes in 1..=MAX_AXES {
+            let cut = |point: Point| -> Point { std::array::from_fn(|axis| if axis < n_axes { point[axis] } else { 0.0 }) };
+            let mut ideals = Ideals::default();
+            ideals.restart(n_axes);
+            let points: Vec<Point> = (1..=150).map(f64::from).map(|k| cut([k / 7.0, -1.0 / k, k * k, 0.3 - k])).collect();
+            points.iter().for_each(|point| ideals.push(point));
+            let (from, other) = (cut([1.0 / 3.0, 0.1, -2.0, 0.7]), cut([0.5, 0.0, 3.0, -1.0]));
+            let mut together = vec![0.0; 150];
+            ideals.visit_distances(3..150, from, together[3..].iter_mut(), |own, distance| *own = distance);
+            for (p, point) in points.iter().enumerate().skip(3) {
+                let party = PartyId(p as u32);
+                let alone = distance_squared(&from, point);
+                assert_eq!(ideals.of(party).map(f64::to_bits), point.map(f64::to_bits));
+                assert_eq!(alone.to_bits(), together[p].to_bits());
+                let nearer = alone - distance_squared(&other, point);
+                assert_eq!(nearer.to_bits(), ideals.squared_distance_gain(party, &from, &other).to_bits());
+            }
         }
-        assert!(together[..3].iter().all(|untouched| untouched.to_bits() == 0));
     }
 }

@@ -18,6 +18,11 @@ pub(in crate::world) struct Removals {
 reusable!(Removals: exposed_today, pending, removed);
 
 impl Removals {
+    /// Whether a motion for a removal is under way.
+    pub fn has_pending(&self) -> bool {
+        !self.pending.is_empty()
+    }
+
     pub fn is_removed(&self, party: PartyId, body: BodyId) -> bool {
         self.removed.contains(&(party, body))
     }
@@ -41,6 +46,9 @@ impl World<'_> {
                     self.move_removal(party, body, false);
                 }
             }
+        }
+        if !self.features.complaints {
+            return;
         }
         for (at, rules) in self.scenario.bodies.iter().enumerate() {
             let (body, Some(rule)) = (BodyId::at(at), rules.complaints) else { continue };

@@ -5,7 +5,7 @@
 use crate::event::Reason;
 use crate::reuse::emptied;
 use crate::world::{Parties, World};
-use folkmoot_base::math;
+use folkmoot_base::math::{self, simd::vectorised_if_long};
 use folkmoot_base::rules::exit::{self, Takes};
 use folkmoot_base::units::{GroupId, Money, PartyId, ProposalId, Ratio, moved};
 use std::ops::Range;
@@ -116,20 +116,23 @@ impl World<'_> {
         let shared = self.proposals.merit[at] - feelings.delay_per_day.0 * days;
         let source = self.proposals.source[at];
         let World { parties, ideal_points, roster, .. } = self;
+        let risk = self.proposals.risk[at];
         for (id, group) in scenario.groups.iter().enumerate() {
             let own = scenario.private_benefit(GroupId::at(id), source);
-            let (stake, omega, feared) = (group.stake, group.omega, group.rho * self.proposals.risk[at]);
-            ideal_points.visit_distances(roster.arrived(id, group), &before, |some, apart| {
-                let places = apart.iter().zip(&parties.off_course[some.clone()]);
-                for (felt, (apart, off)) in parties.satisfaction[some].iter_mut().zip(places) {
-                    let seen = shared + stake * (apart - off) + own - feared;
-                    *felt += omega * (seen - *felt);
-                }
-            });
+            let (stake, omega, feared, range) = (group.stake, group.omega, group.rho * risk, roster.arrived(id, group));
+            let rows = parties.satisfaction[range.clone()].iter_mut().zip(&parties.off_course[range.clone()]);
+            let update = move |(felt, off): (&mut f64, &f64), apart: f64| {
+                let seen = shared + stake * (apart - off) + own - feared;
+                *felt += omega * (seen - *felt);
+            };
+            vectorised_if_long(
+                range.len(),
+                #[inline(always)]
+                || ideal_points.visit_distances(range, before, rows, update),
+            );
         }
-        for trust in &mut self.sentiment.expected_merit_by_group {
-            *trust += scenario.value.trust_rate.value() * (self.proposals.delivered[at] - *trust);
-        }
+        let (rate, delivered) = (scenario.value.trust_rate.value(), self.proposals.delivered[at]);
+        self.sentiment.expected_merit_by_group.iter_mut().for_each(|trust| *trust += rate * (delivered - *trust));
         self.penalize_overruling(proposal);
         self.sentiment.stir();
     }
@@ -170,23 +173,27 @@ impl World<'_> {
     }
 
     /// How far consecutive parties are above the levels below which they leave: [`World::satisfaction_terms`] of all of them together.
+    #[inline(always)]
     pub(in crate::world) fn fill_exit_margins(&self, range: Range<usize>, patience: &mut [f64]) {
-        let Parties { satisfaction, off_course, exit_threshold, on_notice, .. } = &self.parties;
+        let Parties { satisfaction, off_course, exit_threshold, .. } = &self.parties;
         let thresholds = &exit_threshold[range.clone()];
         if self.does_exit_order_matter() {
-            let all = self.claims_ahead_of(None);
-            for ((patience, threshold), p) in patience.iter_mut().zip(thresholds).zip(range) {
-                let party = PartyId::at(p);
-                let ahead = if on_notice[p] { self.claims_ahead_of(Some(party)) } else { all };
-                *patience = self.satisfaction_in_queue(party, ahead).level() - threshold;
-            }
-            return;
+            return self.fill_margins_in_queue(range, patience);
         }
         let feelings = &self.scenario.organisation.feelings;
         let (weight, contagion) = (feelings.distance.0, feelings.contagion.0 * self.sentiment.exit_contagion);
         let columns = satisfaction[range.clone()].iter().zip(&off_course[range]).zip(thresholds);
         for (patience, ((felt, off), threshold)) in patience.iter_mut().zip(columns) {
             *patience = Satisfaction { satisfaction: *felt, distance: weight * off, contagion, waiting: 0.0 }.level() - threshold;
+        }
+    }
+
+    #[inline(never)]
+    fn fill_margins_in_queue(&self, range: Range<usize>, patience: &mut [f64]) {
+        let all = self.claims_ahead_of(None);
+        for (patience, party) in patience.iter_mut().zip(range.map(PartyId::at)) {
+            let ahead = if self.parties.on_notice[party.idx()] { self.claims_ahead_of(Some(party)) } else { all };
+            *patience = self.satisfaction_in_queue(party, ahead).level() - self.parties.exit_threshold[party.idx()];
         }
     }
 

@@ -26,7 +26,7 @@ impl SeatRun {
 
     /// Its seats, each with its party.
     pub(super) fn occupied(&self) -> impl Iterator<Item = (u32, usize)> + Clone + '_ {
-        (self.seat..).zip(self.parties())
+        (0..self.len).map(|k| (self.seat + k, self.first.idx() + k as usize))
     }
 
     /// The parties of the run whose seats are among the first `seats` of the body.

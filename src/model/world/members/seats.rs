@@ -94,7 +94,9 @@ impl Seats {
 
     /// The members of a body in seat order.
     pub fn members(&self, body: BodyId) -> impl Iterator<Item = PartyId> + Clone + '_ {
-        let held = self.runs(body).iter().flat_map(SeatRun::occupied).filter(move |(seat, _)| self.is_held(body, *seat));
+        let is_vacant = self.is_vacant.get(body.idx()).map_or(&[][..], Vec::as_slice);
+        let held =
+            self.runs(body).iter().flat_map(SeatRun::occupied).filter(|(seat, _)| is_vacant.get(*seat as usize) != Some(&true));
         held.map(|(_, party)| PartyId::at(party))
     }
 

@@ -73,8 +73,9 @@ impl World<'_> {
             cost = cost.min(self.money_within_reach(source));
         }
         // A smaller proposal may come before another body, with a lower limit.
+        let has_body_limits = self.scenario.bodies.iter().any(|body| body.limit.is_some());
         loop {
-            let limits = self.scenario.limits_on(source, self.scenario.approver(source, cost));
+            let limits = self.scenario.limits_on(source, has_body_limits.then(|| self.scenario.approver(source, cost)).flatten());
             match limits.map(|(control, limit)| self.allowance(control, limit)).min() {
                 Some(allowed) if allowed < cost => cost = allowed,
                 _ => return cost,

@@ -58,6 +58,7 @@ pub struct Treasury {
     returned: Money,
     recovered: Money,
     audit_fees: Money,
+    revision: u64,
 }
 
 impl Treasury {
@@ -69,6 +70,7 @@ impl Treasury {
 
     /// A party that promises money.
     pub(in crate::world) fn add_funder(&mut self, party: PartyId, pledged: Money, earmark: Option<CellId>) {
+        self.revision += 1;
         // Funders stay in party order, though a newcomer's row may come before others.
         let last = self.funders.partition_point(|funder| funder.party < party);
         if last < self.funders.len() {
@@ -98,6 +100,7 @@ impl Treasury {
 
     /// Adds to the free pool in a funder's name.
     fn credit_funder(&mut self, funder: usize, amount: Money) {
+        self.revision += 1;
         self.rescale_pool_shares(amount);
         if self.uncommitted == Money(0) {
             // Nothing is left of what was paid in before: claims on it are worth nothing beside fresh money.
@@ -169,6 +172,7 @@ impl Treasury {
 
     /// Takes free money from funders by the charging rule.
     fn charge_funders(&mut self, cost: Money, cell: Option<CellId>) {
+        self.revision += 1;
         self.uncommitted -= cost;
         let mut left = cost;
         match self.charging_rule {
@@ -199,6 +203,7 @@ impl Treasury {
 
     /// A funder leaves with `amount`, at most the free pool; its claims end.
     pub(in crate::world) fn pay_out(&mut self, funder: usize, amount: Money) {
+        self.revision += 1;
         let row = &mut self.funders[funder];
         self.total_pool_shares -= row.pool_shares;
         (row.pool_shares, row.has_left) = (0, true);
@@ -211,6 +216,11 @@ impl Treasury {
             debit_funders(&mut self.funders, &self.charging_order, &mut left, |_| true);
             self.unowned -= left;
         }
+    }
+
+    /// Changes whenever the free money or a funder's claim on it may have changed.
+    pub(in crate::world) fn revision(&self) -> u64 {
+        self.revision
     }
 
     /// Everybody who promised money, in party order.

@@ -38,6 +38,9 @@ pub struct Team {
     n_decided: u32,
     n_decided_locally: u32,
     n_overruled: u32,
+    /// Share of its decisions that were local, and share of the others that were overruled.
+    autonomy: f64,
+    interference: f64,
     /// Work that the cell could do in the last tick, person-days.
     pub capacity: f64,
     /// Capacity that had no package to go to in the last tick, person-days.
@@ -83,25 +86,23 @@ impl Team {
         self.n_decided += 1;
         self.n_decided_locally += u32::from(local);
         self.n_overruled += u32::from(stopped && !local);
-    }
-
-    /// The shares that move motivation: decided locally, overruled among the others, waiting for approval.
-    fn motivation_factors(&self) -> (f64, f64, f64) {
-        let share = |part: u32, whole: u32| if whole == 0 { 0.0 } else { f64::from(part) / f64::from(whole) };
-        let autonomy = share(self.n_decided_locally, self.n_decided);
-        let interference = share(self.n_overruled, self.n_decided - self.n_decided_locally);
-        let queued = u32::try_from(self.work_queue.len()).expect("queues are short");
-        (autonomy, interference, share(self.waiting, self.waiting + queued + 1))
+        self.autonomy = share(self.n_decided_locally, self.n_decided);
+        self.interference = share(self.n_overruled, self.n_decided - self.n_decided_locally);
     }
 
     /// One tick of change in motivation.
     fn update_motivation(&mut self, cell: &Cell) {
-        let law = &cell.motivation;
-        let (autonomy, interference, waiting) = self.motivation_factors();
+        let (law, Team { autonomy, interference, .. }) = (&cell.motivation, &*self);
+        let queued = u32::try_from(self.work_queue.len()).expect("queues are short");
+        let waiting = share(self.waiting, self.waiting + queued + 1);
         let level = law.base.0 + law.autonomy.0 * autonomy - law.interference.0 * interference - law.waiting.0 * waiting;
         self.motivation = (self.motivation + self.motivation_adjust_rate * (level - self.motivation))
             .clamp(MOTIVATION_RANGE.0, MOTIVATION_RANGE.1);
     }
+}
+
+fn share(part: u32, whole: u32) -> f64 {
+    if part == 0 { 0.0 } else { f64::from(part) / f64::from(whole) }
 }
 
 impl World<'_> {
@@ -165,8 +166,7 @@ impl World<'_> {
 
     /// One tick of work in every cell. What is left of a tick after a package is done, or waits for an instalment, goes to the next one.
     pub(crate) fn advance_cell_work(&mut self) {
-        let scenario = self.scenario;
-        let days = scenario.clock.days_per_tick();
+        let (scenario, days) = (self.scenario, self.days_per_tick);
         for (idx, cell) in scenario.cells.iter().enumerate() {
             if let team @ Team { is_open: false, .. } = &mut self.teams[idx] {
                 (team.capacity, team.unused) = (0.0, 0.0);
@@ -174,9 +174,7 @@ impl World<'_> {
                 continue;
             }
             let lent = self.roster.lent_days(CellId::at(idx));
-            let there =
-                self.roster.arrived(cell.group.idx(), &scenario.groups[cell.group.idx()]).filter(|p| self.parties.active[*p]);
-            let members = (there.count() - self.n_suspended_in(cell.group)) as f64;
+            let members = f64::from(self.n_working_in(cell));
             let team = &mut self.teams[idx];
             team.update_motivation(cell);
             team.capacity = members * cell.skill * team.motivation * days + lent * days;
@@ -201,7 +199,22 @@ impl World<'_> {
         }
     }
 
+    /// Returns how many members of a cell are there and not suspended.
+    fn n_working_in(&self, cell: &Cell) -> u32 {
+        let group = &self.scenario.groups[cell.group.idx()];
+        let count = || {
+            let there = self.roster.arrived(cell.group.idx(), group).filter(|p| self.parties.active[*p]);
+            (there.count() - self.n_suspended_in(cell.group)) as u32
+        };
+        if self.evolves || self.exits.n_gone() > 0 || self.cases.has_pending() {
+            return count();
+        }
+        debug_assert_eq!(group.count, count());
+        group.count
+    }
+
     /// The work is done: it is paid for, and everybody sees what it was worth.
+    #[inline(never)]
     fn complete_work(&mut self, proposal: ProposalId, cell: CellId) {
         let row = proposal.idx();
         self.treasury.spend(self.proposals.cost[row] - self.proposals.diverted[row]);

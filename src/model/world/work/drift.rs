@@ -13,7 +13,7 @@ use folkmoot_base::math;
 use folkmoot_base::units::{CellId, MAX_AXES, Tick};
 
 /// Steps that are worked out at a time.
-const STEP_BATCH_SIZE: usize = 64;
+const STEP_BATCH_SIZE: usize = 128;
 
 /// One axis of a walk.
 struct RandomWalk {
@@ -26,10 +26,15 @@ impl RandomWalk {
     fn next_step(&mut self, now: Tick) -> f64 {
         let at = now.0 as usize % STEP_BATCH_SIZE;
         if at == 0 {
-            self.random_stream.fill(&mut self.steps);
-            math::wide::normal_quantile(&mut self.steps);
+            self.draw_steps();
         }
         self.steps[at]
+    }
+
+    #[cold]
+    fn draw_steps(&mut self) {
+        self.random_stream.fill(&mut self.steps);
+        math::wide::normal_quantile(&mut self.steps);
     }
 }
 
@@ -75,7 +80,7 @@ impl World<'_> {
     /// One tick of every walk.
     pub(crate) fn advance_random_walks(&mut self) {
         let scenario = self.scenario;
-        let root = math::sqrt(scenario.clock.days_per_tick());
+        let root = math::sqrt(self.days_per_tick);
         let World { random_walks, position, teams, now, .. } = self;
         for (axis, walk) in random_walks.purpose_walks.iter_mut().enumerate() {
             position.drift(axis, scenario.space.purpose_drift.0 * root * walk.next_step(*now));

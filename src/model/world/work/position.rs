@@ -2,6 +2,7 @@
 
 use crate::scenario::Scenario;
 use crate::world::{Proposals, World};
+use folkmoot_base::math::simd::vectorised;
 use folkmoot_base::units::{Point, distance_squared, moved};
 
 /// Two points in issue space, and how much their distance matters.
@@ -51,9 +52,11 @@ impl World<'_> {
     pub(in crate::world) fn move_position(&mut self, step: &Point) {
         self.position.current_point = moved(&self.position.current_point, step);
         let World { parties, ideal_points, position: Position { current_point, .. }, .. } = self;
-        ideal_points.visit_distances(0..parties.off_course.len(), current_point, |some, apart| {
-            parties.off_course[some].copy_from_slice(apart)
-        });
+        let (from, rows) = (*current_point, &mut parties.off_course);
+        vectorised(
+            #[inline(always)]
+            || ideal_points.visit_distances(0..rows.len(), from, rows.iter_mut(), |off, apart| *off = apart),
+        );
     }
 }
 

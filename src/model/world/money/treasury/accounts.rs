@@ -106,6 +106,7 @@ impl Treasury {
                 (left, shares) = (left - part, shares - funder.paid_in.0);
             }
         }
+        self.revision += 1;
         self.unowned += left;
         self.uncommitted += left;
     }

@@ -1,0 +1,51 @@
+//! Which optional mechanisms a scenario uses, so that a tick can skip the others.
+
+use crate::scenario::{Body, BodyKind, Group, Meetings, Scenario};
+
+/// Each flag is true if any version of the rules uses the mechanism.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Features {
+    pub elections: bool,
+    /// Tranches, income, budgets or wallets.
+    pub recurring_money: bool,
+    /// Complaints against holders of an office.
+    pub complaints: bool,
+    pub special_meetings: bool,
+    pub independent_readers: bool,
+    pub given_turnout: bool,
+    /// Members who become inactive.
+    pub inactivity: bool,
+    /// Capture by control, which can come about on a day without events.
+    pub capture_by_control: bool,
+    pub tranches: bool,
+    /// Whether leaders lean towards funders.
+    pub deference: bool,
+}
+
+impl Features {
+    pub fn of(scenario: &Scenario) -> Features {
+        let in_rules = |uses: &dyn Fn(&Scenario) -> bool| scenario.all_versions().any(|(.., rules)| uses(rules));
+        let in_body = |uses: &dyn Fn(&Body) -> bool| in_rules(&|rules| rules.bodies.iter().any(uses));
+        let in_group = |uses: &dyn Fn(&Group) -> bool| in_rules(&|rules| rules.groups.iter().any(uses));
+        let has_budgets = in_rules(&|rules| rules.cells.iter().any(|cell| cell.budget.is_some()));
+        let has_income = in_rules(&|rules| rules.organisation.treasury.income.is_some());
+        let tranches = in_group(&|group| group.tranches.is_some());
+        Features {
+            elections: in_body(&|body| body.elected.is_some()),
+            recurring_money: tranches || has_income || has_budgets || in_body(&|body| body.wallet.is_some()),
+            complaints: in_body(&|body| body.complaints.is_some()),
+            special_meetings: in_body(&|body| body.meets.iter().any(|Meetings { convening, .. }| convening.special.is_some())),
+            independent_readers: in_group(&|group| group.alone),
+            given_turnout: in_group(&|group| group.turnout.is_some()),
+            inactivity: in_body(&|body| body.eligibility.inactive.is_some()),
+            capture_by_control: in_rules(&|rules| rules.organisation.captured.by_control.is_some()),
+            tranches,
+            deference: in_rules(&leans_towards_funders),
+        }
+    }
+}
+
+/// Returns whether, under these rules, anybody's wishes bend towards those of funders.
+pub(in crate::world) fn leans_towards_funders(rules: &Scenario) -> bool {
+    rules.organisation.leverage.deference.num > 0 && rules.bodies.iter().any(|body| body.kind == BodyKind::TopLevelCell)
+}
