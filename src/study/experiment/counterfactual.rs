@@ -1,17 +1,17 @@
 //! Measures the effect of the rule under study: repeats a result folder's runs without it, using common random numbers, and
 //! writes the differences as a table.
 
-use super::compare::{Changes, Contest, Heat, contrasts, run_and_compare};
+use super::compare::{Changes, Comparison, Contest, Heat, compare_columns, contrasts};
 use super::execution::{Progress, RunContext, RunRequest};
 use crate::error::{Error, refusal};
 use crate::folder::{Folder, Rows, WITHOUT};
 use crate::runs::variants::Halt;
-use crate::runs::{Status, Worker};
-use folkmoot_model::metrics::{Column, waits_by_kind};
+use crate::runs::{Status, Worker, in_order};
+use folkmoot_model::metrics::{Column, Columns, waits_by_kind};
 use folkmoot_model::scenario::{NONE, Scenario};
 use std::path::Path;
 
-/// Runs that are lived without the rule, at most: intervals hardly get shorter after some thousands, and all values are in memory.
+/// The most runs without the rule: intervals hardly narrow after some thousands, and their values are held in memory.
 pub const BESIDE: u64 = 10_000;
 
 /// The scenario without the rule that its question is about; `None` where it names none.
@@ -53,27 +53,35 @@ pub(super) fn run_counterfactual(
     let replicates = request.replicates.min(BESIDE);
     let contest = Contest { scenarios: &scenarios, metrics: &metrics, replicates, threads: request.how.threads };
     let ids = contest.kept_metrics();
-    let places: Vec<Option<usize>> = ids.iter().map(|id| columns.iter().position(|column| column.id == *id)).collect();
-    let mut stored_values: Vec<Vec<Option<f64>>> = Vec::new();
-    rows.each_row_of(&(0..columns.len()), |row, cells| {
-        if (row as u64) < replicates {
-            stored_values.push(places.iter().map(|place| Some(cells[(*place)?]).filter(|value| !value.is_nan())).collect());
-        }
-    })?;
     let (mut kept, before) = contest.checkpoint(folder.path(), true)?;
-    before.iter().for_each(|_| (watch.report)(Progress::Without));
-    let (stop, stored_values) = (watch.stop, &stored_values);
+    // By metric, with NaN for no value. The runs with the rule stay on disk, and their place in the checkpoint stays empty.
+    let mut without: Vec<Vec<f64>> = metrics.iter().map(|_| Vec::with_capacity(replicates as usize)).collect();
+    let mut take_in = |round: &Heat| {
+        (watch.report)(Progress::Without);
+        without.iter_mut().zip(&round.runs[0].1).for_each(|(values, value)| values.push(value.unwrap_or(f64::NAN)));
+    };
+    let first = before.into_iter().map(|round| take_in(&round)).count() as u64;
+    let (stop, ids) = (watch.stop, &ids);
     let worker = || {
-        let mut worker = Worker::new(other, stop).without_series().with_metrics(&ids).with_limit(request.how.limit);
+        let mut worker = Worker::for_metrics(other, ids, stop).with_limit(request.how.limit);
         move |replicate| {
             let run = worker.run(replicate)?;
-            let runs = vec![(run.status, run.metrics), (Status::Ok, stored_values[replicate as usize].clone())];
+            let runs = vec![(run.status, run.metrics), (Status::Ok, vec![None; ids.len()])];
             Some(Heat { replicate, runs, changes: vec![Changes::default()] })
         }
     };
-    let comparison = run_and_compare(&contest, before, watch.pool, worker, &mut |round| {
-        (watch.report)(Progress::Without);
-        kept.keep(round)
-    })?;
-    Ok(folder.write(WITHOUT, &contrasts(&comparison, &["without", "with"]))?)
+    if first + in_order(first..replicates, watch.pool, worker, |round| kept.keep(&round).map(|()| take_in(&round)))? < replicates
+    {
+        return Err(Halt::Interruption);
+    }
+    let (known, mut scored) = (Columns::of(other), Vec::new());
+    for (id, without) in metrics.iter().zip(&without) {
+        let place = columns.iter().position(|column| column.id == *id);
+        if let Some((metric, place)) = known.all().find(|column| column.id == *id).zip(place) {
+            rows.each_column(place..place + 1, |with| {
+                scored.push(compare_columns(metric, [without, &with[0][..without.len()]]))
+            })?;
+        }
+    }
+    Ok(folder.write(WITHOUT, &contrasts(&Comparison::of_one_pair(scored), &["without", "with"]))?)
 }

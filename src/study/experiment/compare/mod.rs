@@ -100,6 +100,24 @@ pub struct Comparison {
     pub summaries: Vec<BTreeMap<String, Summary>>,
 }
 
+impl Comparison {
+    /// Assembles the results of [`compare_columns`] for two rule sets; what only whole runs can tell stays empty.
+    pub(super) fn of_one_pair(metrics: Vec<(Scores, Option<Paired>)>) -> Comparison {
+        let (standings, family): (Vec<Scores>, Vec<Option<Paired>>) = metrics.into_iter().unzip();
+        let contrast = |(metric, (paired, p_holm))| Contrast { metric, paired, p_holm };
+        let contrasts = family.iter().copied().zip(holm_adjusted(&family)).enumerate().map(contrast).collect();
+        let pairs = vec![Pair { of: [0, 1], contrasts, changes: Changes::default() }];
+        Comparison { standings, pairs, failed: Vec::new(), balances: Vec::new(), summaries: Vec::new() }
+    }
+}
+
+/// Compares one metric under two rule sets, given its values by replicate; NaN stands for no value.
+pub(super) fn compare_columns(metric: &Column, columns: [&[f64]; 2]) -> (Scores, Option<Paired>) {
+    let run = |value: &f64| (Status::Ok, vec![Some(*value).filter(|value| !value.is_nan())]);
+    let samples = columns.map(|values| Sample { metrics: vec![metric.id.clone()], runs: values.iter().map(run).collect() });
+    (score_rule_sets(metric.clone(), &samples), samples[0].difference(&samples[1], &metric.id, metric.unit.kind(), LEVEL))
+}
+
 /// One replicate of every rule set.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Heat {
@@ -137,7 +155,7 @@ pub fn compare(
 }
 
 /// Runs the replicates that follow the saved rounds in `before`, and compares the rule sets over all of them.
-pub(super) fn run_and_compare<W: FnMut(u64) -> Option<Heat>>(
+fn run_and_compare<W: FnMut(u64) -> Option<Heat>>(
     contest: &Contest,
     before: Vec<Heat>,
     pool: &Pool,
