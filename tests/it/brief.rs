@@ -108,6 +108,19 @@ fn other_assumptions_are_judged_by_the_same_priority_and_one_that_removes_a_lead
 }
 
 #[test]
+fn an_assumption_gets_more_trials_only_while_its_verdict_is_open_whatever_the_threads() {
+    let [one, two] =
+        ["1", "2"].map(|threads| report(&[&PATRON, &["--trials", "60", "--priority", "delivery", "--threads", threads]]).0);
+    assert_eq!(one["results"], two["results"]);
+    let steps = || items(&one["results"]["asked"]).iter().flat_map(|asked| items(&asked["steps"]));
+    let stopped_at_once: Vec<&Value> = steps().filter(|step| step["n"] == 20).collect();
+    assert!(!stopped_at_once.is_empty() && steps().any(|step| step["assumed"] == false && step["n"] != 20));
+    let best = &one["results"]["choice"]["best"];
+    assert!(stopped_at_once.iter().all(|step| step["best"] == *best && step["lost_leads"] == json!([])));
+    assert!(steps().filter(|step| step["best"] != *best).all(|step| step["n"] == 60), "a reversal gets all trials");
+}
+
+#[test]
 fn the_json_has_the_numbers_and_ticks_of_the_page() {
     let (json, page) = report(&[&PATRON, &QUICK]);
     assert_eq!(json["recommendation"]["rule_set"], "Equal votes");

@@ -8,6 +8,7 @@ use crate::experiment::tornado::{Direction, moved_together};
 use crate::runs::variants::Variant;
 use folkmoot_base::text::is_plural;
 use folkmoot_model::scenario::{Body, Change, Parameter, Scenario};
+use rayon::prelude::*;
 use std::collections::BTreeSet;
 
 /// What a question supposes at one step.
@@ -52,12 +53,12 @@ pub fn questions(scenarios: &[Scenario], numbers: &[Vec<Parameter>], deciding: &
     for (scenario, of) in scenarios.iter().zip(numbers) {
         left.push(of.iter().filter(|Parameter { path, .. }| is_assumption(path) && can_matter(scenario, path)).collect());
     }
+    let mut drafts = Vec::new();
     for Question { ask, when, paths, words, asker } in QUESTIONS {
         let is_asked = |parameter: &&Parameter| paths.iter().any(|pattern| matches_pattern(pattern, &parameter.path));
         let own: Vec<Vec<&Parameter>> =
             left.iter_mut().map(|left| left.extract_if(.., |parameter| is_asked(parameter)).collect()).collect();
-        let asked = build_assumption([*ask, *when].map(str::to_owned), scenarios, &own, *words);
-        all.extend(asked.map(|question| Assumption { asker: *asker, ..question }));
+        drafts.push(([*ask, *when].map(str::to_owned), own, *words, *asker));
     }
     // What is left is asked by its name, all numbers that are called so together.
     let names: BTreeSet<String> = left.iter().flatten().map(|parameter| short_parameter_name(&parameter.path)).collect();
@@ -65,9 +66,14 @@ pub fn questions(scenarios: &[Scenario], numbers: &[Vec<Parameter>], deciding: &
         let has_name = |parameter: &&Parameter| self::short_parameter_name(&parameter.path) == name;
         let own: Vec<Vec<&Parameter>> = left.iter().map(|left| left.iter().copied().filter(has_name).collect()).collect();
         let name = format!("\u{201c}{}\u{201d}", name.replace('_', " "));
-        let words = [format!("How high is {name}?"), format!("{name} is {{}}")];
-        all.extend(build_assumption(words, scenarios, &own, ["half as high", "twice as high"]));
+        let texts = [format!("How high is {name}?"), format!("{name} is {{}}")];
+        drafts.push((texts, own, ["half as high", "twice as high"], Asker::Modeller));
     }
+    all.par_extend(
+        drafts.into_par_iter().with_max_len(1).filter_map(|(texts, own, words, asker)| {
+            Some(Assumption { asker, ..build_assumption(texts, scenarios, &own, words)? })
+        }),
+    );
     all
 }
 

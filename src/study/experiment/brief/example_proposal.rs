@@ -77,8 +77,7 @@ pub fn find(request: &BriefRequest, stop: &AtomicBool) -> Result<Option<Attempt>
     let bytes = scenarios.iter().map(|scenario| scenario.demand.bytes()).sum();
     let pool = Pool::start(request.threads, trials, bytes, stop)?;
     let worker = || {
-        let mut workers: Vec<Worker> =
-            scenarios.iter().map(|scenario| Worker::new(scenario, stop).without_series().with_metrics(&[])).collect();
+        let mut workers: Vec<Worker> = scenarios.iter().map(|scenario| Worker::for_metrics(scenario, &[], stop)).collect();
         move |replicate: u64| {
             let by_rule_set =
                 workers.iter_mut().zip(scenarios).map(|(worker, scenario)| dishonest_proposals(worker, scenario, replicate));

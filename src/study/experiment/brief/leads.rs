@@ -31,18 +31,21 @@ impl Trials {
         self.priorities().iter().filter_map(lead).collect()
     }
 
-    /// Returns the leads of `baseline` that these trials do not show.
-    pub(super) fn lost_leads(&self, baseline: &Trials, pair @ [best, next]: [usize; 2]) -> Vec<LostLead> {
-        let is_lost = |row: &Row| {
-            let (Some((lead, larger)), Some((assumed, _))) = (self.lead(*row, pair), baseline.lead(*row, pair)) else {
-                return false;
-            };
+    /// Returns [`Trials::leads`], each with its size.
+    pub(super) fn sized_leads(&self, pair: [usize; 2]) -> Vec<(Row, f64)> {
+        self.leads(pair).into_iter().filter_map(|row| Some((row, self.lead(row, pair)?.0))).collect()
+    }
+
+    /// Returns the `claimed` leads that these trials do not show.
+    pub(super) fn lost_leads(&self, claimed: &[(Row, f64)], pair @ [best, next]: [usize; 2]) -> Vec<LostLead> {
+        let is_lost = |(row, assumed): &&(Row, f64)| {
+            let Some((lead, larger)) = self.lead(*row, pair) else { return false };
             // Where nobody steals, there is no claim about theft.
             let is_void = *row == Row::Taken && larger <= 0.0;
             !is_void && (lead <= self.matters(*row) || lead < CLOSE * larger && lead < REMNANT * assumed)
         };
         let lost = |criterion: Row| LostLead { criterion, is_reversed: self.clearly_worse(criterion, [best, next]).is_some() };
-        baseline.leads(pair).into_iter().filter(is_lost).map(lost).collect()
+        claimed.iter().filter(is_lost).map(|(row, _)| lost(*row)).collect()
     }
 
     /// Returns by how much the mean of the first rule set is better, and the larger of both means without its sign.

@@ -19,6 +19,7 @@ mod questions;
 mod recommendation;
 mod row;
 mod rule_change;
+mod screening;
 mod trials;
 
 pub use example_proposal::{Attempt, End};
@@ -31,10 +32,12 @@ pub use rule_change::Remedy;
 pub use trials::Trials;
 
 use crate::error::Error;
+use crate::runs::Pool;
 use crate::runs::variants::{Halt, unless_interrupted};
 use assumptions::{Assumption, questions};
 use folkmoot_base::stats::Paired;
 use folkmoot_model::scenario::{Parameter, Scenario};
+use screening::Screening;
 use std::sync::atomic::AtomicBool;
 use trials::{PowerDetail, TrialRunner};
 
@@ -172,17 +175,20 @@ fn analyse_rule_sets(
     let runner = TrialRunner::new(request.scenarios, priorities, request.threads, stop);
     let first_day: Vec<Vec<[Option<f64>; 2]>> = request.scenarios.iter().map(final_say::first_day).collect();
     let deciding: Vec<Option<usize>> = first_day.iter().map(|groups| final_say::group_with_most_votes(groups)).collect();
-    let questions = if request.screened > 0 { questions(request.scenarios, request.numbers, &deciding) } else { Vec::new() };
+    let bytes = request.scenarios.iter().map(|scenario| scenario.demand.bytes()).fold(0.0, f64::max);
+    let pool = Pool::start(request.threads, u64::MAX, bytes, stop)?;
+    let ask = || if request.screened > 0 { questions(request.scenarios, request.numbers, &deciding) } else { Vec::new() };
+    let questions = pool.threads().install(ask);
     let all = questions.len() + 1;
     seen(all);
     let trials = runner.run(request.scenarios, 0..request.trials, PowerDetail::ByGroup)?;
     let choice = trials.choice();
     let pair @ [best, _] = [choice.best, choice.next];
+    let [runner, serial] = [request.threads, 1].map(|threads| runner.reusing(request.scenarios, &trials, threads));
+    let screening = Screening { request, baseline: &trials, pair, leads: trials.sized_leads(pair), runner: &serial };
+    let answers = screening.answer_all(&questions, &pool, &mut || seen(all))?;
     let (mut asked, mut reversals) = (Vec::new(), Vec::new());
-    for question in questions {
-        seen(all);
-        let found = simulate_answers(&question, (&trials, pair), request, &runner)?;
-        let steps = answer_results(&question, &found, (&trials, pair));
+    for (question, steps) in questions.into_iter().zip(answers) {
         let inquiry = Inquiry { ask: question.ask.clone(), when: question.when.clone(), asker: question.asker, steps };
         reversals.extend(find_reversal(question, inquiry.steps.clone(), best));
         asked.push(inquiry);
@@ -219,63 +225,6 @@ impl Brief {
 
 /// Trials of an answer that seems to turn the choice, at most.
 const MAX_ANSWER_REPLICATES: u64 = 400;
-
-/// Trials after which most of those that seemed to turn it by luck no longer do.
-const RECHECK_REPLICATES: u64 = 150;
-
-/// Trials of an answer that always measure formal power. It varies so little that these usually settle the comparison.
-const POWER_REPLICATES: u64 = 10;
-
-/// Runs each answer to a question, and adds replicates to those that seem to reverse the recommendation or to remove a lead.
-fn simulate_answers(
-    question: &Assumption,
-    (baseline, pair @ [best, _]): (&Trials, [usize; 2]),
-    request: &BriefRequest,
-    runner: &TrialRunner,
-) -> Result<Vec<Trials>, Halt> {
-    let saves = !baseline.loses(pair);
-    let seems_to_reverse = |found: &Trials| {
-        let reverses = found.choice_but(best) != best || found.apparent_shortlist().preferring(best) != best;
-        reverses || saves && found.loses(pair) || !found.lost_leads(baseline, pair).is_empty()
-    };
-    let simulate = |scenarios: &[Scenario]| {
-        let mut found =
-            runner.run(scenarios, 0..POWER_REPLICATES.min(request.screened).min(request.trials), PowerDetail::TopMember)?;
-        for to in [request.screened, RECHECK_REPLICATES, MAX_ANSWER_REPLICATES].map(|trials| trials.min(request.trials)) {
-            if to > found.n() as u64 {
-                let power = if found.is_power_unsettled() { PowerDetail::TopMember } else { PowerDetail::Omitted };
-                found.extend(runner.run(scenarios, found.n() as u64..to, power)?);
-            }
-            if !seems_to_reverse(&found) {
-                break;
-            }
-        }
-        Ok(found)
-    };
-    question.alternatives().map(|answer| simulate(&answer.scenarios)).collect()
-}
-
-/// All answers to a question, in order; another choice counts only where it is surely better than that of the page.
-fn answer_results(question: &Assumption, found: &[Trials], (baseline, [best, next]): (&Trials, [usize; 2])) -> Vec<Reply> {
-    let step = |words: &str, assumed: bool, trials: &Trials| {
-        let shortlist = trials.shortlist(trials.priorities());
-        Reply {
-            words: words.to_owned(),
-            assumed,
-            best: shortlist.preferring(best),
-            means: trials.means(0..trials.n()),
-            n: trials.n(),
-            loses: trials.loses([best, next]),
-            decided_by: shortlist.winner().map(|(_, row)| row),
-            lost_leads: trials.lost_leads(baseline, [best, next]),
-            values: trials.all_values(0..trials.n()),
-        }
-    };
-    let mut steps: Vec<Reply> =
-        question.alternatives().zip(found).map(|(supposed, trials)| step(&supposed.words, false, trials)).collect();
-    steps.insert(question.below.len(), step(&question.assumed, true, baseline));
-    steps
-}
 
 /// The question, if an answer turns the choice, and the rule sets with the nearest one that does.
 fn find_reversal(question: Assumption, steps: Vec<Reply>, best: usize) -> Option<(Switch, Vec<Scenario>)> {

@@ -49,16 +49,33 @@ const CONTROL_METRICS: [&str; 5] =
     ["money_recovered", "control_cost", "dismissed_honest", "suspended_days_honest", "delivery_delay_median_days"];
 
 /// Runs the trials of a brief, which all measure the wait of the same kind of decision.
+#[derive(Clone)]
 pub(super) struct TrialRunner<'a> {
     wait: Option<(String, String)>,
     priorities: Priorities,
     n_threads: usize,
     stop: &'a AtomicBool,
+    /// Rule sets whose trials need not be run again.
+    known: Option<(&'a [Scenario], &'a Trials)>,
 }
 
 impl<'a> TrialRunner<'a> {
     pub fn new(rule_sets: &[Scenario], priorities: Priorities, threads: usize, stop: &'a AtomicBool) -> Self {
-        TrialRunner { wait: changed_wait_metric(rule_sets), priorities, n_threads: threads, stop }
+        TrialRunner { wait: changed_wait_metric(rule_sets), priorities, n_threads: threads, stop, known: None }
+    }
+
+    /// Returns a runner with so many threads, which takes the runs of these rule sets from their `trials`.
+    pub fn reusing(&self, rule_sets: &'a [Scenario], trials: &'a Trials, threads: usize) -> Self {
+        TrialRunner { known: Some((rule_sets, trials)), n_threads: threads, ..self.clone() }
+    }
+
+    /// Returns the first so many metrics of these replicates, if they have been run.
+    fn known_sample(&self, scenario: &Scenario, replicates: &Range<u64>, metrics: &[String]) -> Option<Sample> {
+        let (rule_sets, trials) = self.known?;
+        let sample = &trials.samples[rule_sets.iter().position(|known| known.resolved == scenario.resolved)?];
+        let runs = sample.runs.get(replicates.start as usize..replicates.end as usize)?;
+        let runs = runs.iter().map(|(status, values)| (*status, values[..metrics.len()].to_vec()));
+        sample.metrics.starts_with(metrics).then(|| Sample { metrics: metrics.to_vec(), runs: runs.collect() })
     }
 
     pub fn run<'s>(
@@ -83,10 +100,17 @@ impl<'a> TrialRunner<'a> {
             requested[Row::Power as usize].clear();
         }
         let evaluator = Evaluator { metrics: &requested, threads: self.n_threads, stop: self.stop };
-        let mut samples = evaluator.run(scenarios, replicates, || ())?;
-        for sample in &mut samples {
+        let known: Vec<Option<Sample>> =
+            scenarios.iter().map(|scenario| self.known_sample(scenario, &replicates, &metrics)).collect();
+        let missing = scenarios.iter().zip(&known).filter(|(_, known)| known.is_none()).map(|(scenario, _)| *scenario);
+        let mut simulated = evaluator.run(missing.collect(), replicates, || ())?.into_iter().map(|mut sample| {
             sample.metrics.clone_from(&metrics);
-            convert_to_rows(sample, self.wait.as_ref());
+            convert_to_rows(&mut sample, self.wait.as_ref());
+            sample
+        });
+        let mut samples: Vec<Sample> = known.into_iter().filter_map(|known| known.or_else(|| simulated.next())).collect();
+        if power == PowerDetail::Omitted {
+            samples.iter_mut().flat_map(|sample| &mut sample.runs).for_each(|(_, values)| values[Row::Power as usize] = None);
         }
         Ok(Trials { samples, decisive_ids, wait: self.wait.clone(), priorities: self.priorities })
     }
@@ -188,6 +212,22 @@ impl Trials {
             days.sort_by(f64::total_cmp);
             Some((days.len(), [quantile(&days, 0.05)?, quantile(&days, 0.5)?, quantile(&days, 0.95)?]))
         })
+    }
+
+    /// Returns the trials as at the unfavourable and the favourable end for one rule set: each of its values is moved by the half-width
+    /// of the interval of its difference from the others.
+    pub(super) fn at_both_ends(&self, set: usize) -> [Trials; 2] {
+        let mut ends = [self.clone(), self.clone()];
+        for row in Row::COMPARED {
+            let others = (0..self.sets()).filter(|other| *other != set).filter_map(|other| self.apart(row, [other, set]));
+            let margin = others.map(|found| super::bounds(&found)).map(|(low, high)| (high - low) / 2.0).fold(0.0, f64::max);
+            let worse = if row.is_more_better() { -margin } else { margin };
+            for (trials, shift) in ends.iter_mut().zip([worse, -worse]) {
+                let values = trials.samples[set].runs.iter_mut().filter_map(|(_, values)| values[row as usize].as_mut());
+                values.for_each(|value| *value += shift);
+            }
+        }
+        ends
     }
 
     /// The second rule set less the first, trial by trial; `None` where no trial has a value under both.
