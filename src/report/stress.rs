@@ -55,7 +55,19 @@ pub fn search(
     test_changes: bool,
     on_attacks: impl FnOnce(&Holes, u64),
 ) -> Result<StressReport<Attacks>, Halt> {
-    let attacks = stress::holes(lab, scenario, terms)?;
+    search_with_preview(lab, scenario, terms, test_changes, None, on_attacks)
+}
+
+/// As [`search`]; a long search also shows `preview` a first attack.
+pub(crate) fn search_with_preview(
+    lab: &mut Lab,
+    scenario: &Scenario,
+    terms: &Terms,
+    test_changes: bool,
+    preview: Option<&dyn Fn(&stress::Attack)>,
+    on_attacks: impl FnOnce(&Holes, u64),
+) -> Result<StressReport<Attacks>, Halt> {
+    let attacks = stress::holes_with_preview(lab, scenario, terms, preview)?;
     on_attacks(&attacks, lab.n_runs());
     let remedies = if test_changes { stress::remedies(lab, scenario, terms, &attacks)? } else { None };
     Ok(build_report(lab.n_runs(), scenario, terms.clone(), Attacks { attacks, bounds: stress::bounds(scenario), remedies }))

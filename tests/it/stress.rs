@@ -4,7 +4,7 @@ use crate::attack::{PLAIN, edited};
 use crate::cli::{Place, code, stderr, stdout};
 use folkmoot::folder::{Checkpoint, Subject};
 use folkmoot::scenario::AdversaryFile;
-use folkmoot::stress::{Episode, Goal, Halt, Lab, Terms, holes};
+use folkmoot::stress::{Episode, Goal, Halt, Lab, Terms, holes, holes_with_preview};
 use serde_json::{Value, json};
 use std::fs;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -40,6 +40,18 @@ fn object(place: &Place, options: &str) -> Value {
 
 fn mean(of: &Value) -> f64 {
     of["mean"].as_f64().unwrap_or_else(|| panic!("no mean in {of}"))
+}
+
+#[test]
+#[ignore = "slow: `.ci/run full` runs it"]
+fn a_long_search_shows_a_first_attack_and_finds_what_it_would_without() {
+    let scenario = &edited(PLAIN, &INATTENTIVE);
+    let (stop, terms) = (AtomicBool::new(false), &Terms { runs: 10_000, replicates: 20, ..Terms::usual(scenario) });
+    let lab = || Lab::new(scenario, 2, &stop, &|_| ()).expect("there is room");
+    let first_gain = std::cell::Cell::new(None);
+    let shown = holes_with_preview(&mut lab(), scenario, terms, Some(&|attack| first_gain.set(Some(attack.gain.mean))));
+    assert!(first_gain.get() > Some(0.5), "{first_gain:?}");
+    assert_eq!(json!(shown.expect("it ends")), json!(holes(&mut lab(), scenario, terms).expect("it ends")));
 }
 
 #[test]

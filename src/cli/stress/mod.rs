@@ -12,10 +12,10 @@ use super::scenario::{self, EditOptions};
 use super::{Failure, Output, messages, progress, result_folders};
 use crate::attack::MOVES;
 use crate::folder::{Checkpoint, Subject};
-use crate::report::stress::{Attacks, StressReport, check_limits, search};
+use crate::report::stress::{Attacks, StressReport, check_limits, search_with_preview};
 use crate::runs::{MODEL_VERSION, sha256};
 use crate::scenario::{MOST_MONEY, Scenario, has_two_meanings, plainly};
-use crate::stress::{Gate, Goal, Halt, Holes, Lab, Terms};
+use crate::stress::{Attack, Gate, Goal, Halt, Holes, Lab, Terms};
 use crate::units::Money;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use serde_json::json;
@@ -148,9 +148,10 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
             _ = bar.suspend(|| messages::print(&renderer.render_attacks(attacks, n_runs)));
         }
     };
+    let preview = |attack: &Attack| bar.suspend(|| messages::say(renderer.render_preview(attack).trim_end()));
     let answer = match &gate {
         Some(gate) => check_limits(&mut lab, scenario, terms, gate).map(|report| renderer.gate_output(&report)),
-        None => search(&mut lab, scenario, terms, !args.no_changes, print_attacks)
+        None => search_with_preview(&mut lab, scenario, terms, !args.no_changes, Some(&preview), print_attacks)
             .map(|report| (render_search_output(&renderer, &report), ExitCode::SUCCESS)),
     };
     bar.finish_and_clear();

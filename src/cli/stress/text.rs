@@ -31,6 +31,12 @@ impl<'a> Renderer<'a> {
         Output::new(self.json, || text + &footer, || report)
     }
 
+    /// Describes an attack that was found early.
+    pub(super) fn render_preview(&self, attack: &Attack) -> String {
+        let (who, outcome, how) = (&attack.who, self.describe_outcome(attack), capital(&plan_text(attack)));
+        paragraph(&format!("First attack found: {who} can {outcome}. {how} The search for better ones continues."), "")
+    }
+
     /// Describes the worst attack, lists all attacks in a table, and gives the cheapest success.
     pub(super) fn render_attacks(&self, found: &Holes, n_runs: u64) -> String {
         let days = self.scenario.clock.days(self.scenario.horizon);

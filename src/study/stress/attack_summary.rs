@@ -110,7 +110,8 @@ impl Attack {
 impl Search<'_, '_> {
     /// The verdict on a plan; `None` if the rules refuse it.
     pub fn judge(&mut self, plan: &Plan) -> Result<Option<Attack>, Halt> {
-        let episodes = self.lab.run(self.rules, self.terms.goal, &[Some(plan)], 0..self.terms.replicates)?.swap_remove(0);
+        let episodes =
+            self.lab.run_prepared(&self.prepared, self.terms.goal, &[Some(plan)], 0..self.terms.replicates)?.swap_remove(0);
         Ok(self.summarise_attack(plan, &episodes))
     }
 

@@ -280,7 +280,7 @@ impl MitigationSearch<'_, '_> {
 
     fn measure_burdens(&mut self, field: &[&Candidate], replicates: Range<u64>) -> Result<Vec<Burden>, Halt> {
         let in_peace = |candidate: &&Candidate| under_attack(&candidate.rules, None).expect("no rule needs an adversary");
-        let scenarios: Vec<Scenario> = field.iter().map(in_peace).collect();
+        let scenarios = self.evaluator.in_parallel(field, in_peace);
         self.measure(&scenarios, replicates)
     }
 

@@ -45,7 +45,7 @@ use folkmoot_model::engine::Simulation;
 use folkmoot_model::scenario::{AdversaryFile as Plan, Scenario};
 use serde::Serialize;
 use std::collections::BTreeSet;
-use successive_halving::{Contender, Objective, Search};
+use successive_halving::{Contender, Objective, Search, best_per_idea};
 
 /// What is searched for, and how hard.
 #[derive(Clone, Debug, Serialize)]
@@ -130,15 +130,41 @@ impl Holes {
 /// Holes that are told, at most; besides the best of a single person, and those of members who can sign alone.
 const MAX_REPORTED_ATTACKS: usize = 5;
 
+/// A shorter search ends soon enough without a preview.
+const MIN_RUNS_FOR_PREVIEW: u64 = 10_000;
+
+/// Starting plans of which the preview shows the best.
+const N_PREVIEWED: usize = 3;
+
 /// Searches a scenario for the plan that brings most, for other ideas, and for the cheapest success.
 ///
 /// # Errors
 /// As [`Lab::run`].
 pub fn holes(lab: &mut Lab, scenario: &Scenario, terms: &Terms) -> Result<Holes, Halt> {
+    holes_with_preview(lab, scenario, terms, None)
+}
+
+/// As [`holes`], with the same result. A long search shows `preview` the best of its starting plans first, if that is worth making.
+///
+/// # Errors
+/// As [`Lab::run`].
+pub fn holes_with_preview(
+    lab: &mut Lab,
+    scenario: &Scenario,
+    terms: &Terms,
+    preview: Option<&dyn Fn(&Attack)>,
+) -> Result<Holes, Halt> {
     let mut search = Search::new(lab, scenario, terms, "holes")?;
     let within_terms = |plan: Plan| Plan { budget: plan.budget.into_iter().chain(terms.budget).min(), ..plan };
     let own: Vec<Plan> = scenario.organisation.adversary.iter().map(|_| Plan::of(&scenario.resolved)).map(within_terms).collect();
     let (screened, n_openings) = search.screen(terms.runs / 6)?;
+    if let Some(preview) = preview.filter(|_| terms.runs >= MIN_RUNS_FOR_PREVIEW) {
+        let mut attacks = Vec::new();
+        for leader in best_per_idea(screened.clone()).take(N_PREVIEWED) {
+            attacks.extend(search.judge(&leader.plan)?.filter(|attack| attack.is_hole(terms.goal)));
+        }
+        attacks.iter().max_by(|one, other| one.gain.mean.total_cmp(&other.gain.mean)).into_iter().for_each(preview);
+    }
     let best = search.refine(&screened, &own, terms.runs * 7 / 12)?;
     let best = search.add_reserve(best, terms.runs / 8)?;
     let mut archive = contender_plans(&best);

@@ -87,11 +87,23 @@ impl MitigationSearch<'_, '_> {
             known.extend(under_attack(&parent.rules, None).map(|rules| rules.resolved));
             let others = parts.iter().filter(|_| at == 0).map(|part| part.change.clone());
             let additions = admission_changes(&parent.rules).into_iter().chain(controls::draft(&parent.rules, &worst.insiders));
-            for change in additions.chain(others).filter_map(|addition| parent.change.combine_with(&addition)) {
-                let variant = change.apply_to_scenario(&baseline.scenario).filter(|variant| variant.is_advisable(&baseline));
-                if let Some(variant) = variant.filter(|variant| known.insert(variant.scenario.resolved.clone())) {
-                    let rules = under_attack(&variant.scenario, Some(worst)).unwrap_or(variant.scenario);
-                    field.push(Candidate { change, rules, ..parent.clone() });
+            let changes: Vec<Amendment> =
+                additions.chain(others).filter_map(|addition| parent.change.combine_with(&addition)).collect();
+            let variants = self.evaluator.in_parallel(&changes, |change| {
+                let variant = change.apply_to_scenario(&baseline.scenario).filter(|variant| variant.is_advisable(&baseline))?;
+                Some((
+                    variant.scenario.resolved.clone(),
+                    under_attack(&variant.scenario, Some(worst)).unwrap_or(variant.scenario),
+                ))
+            });
+            for (change, variant) in changes.into_iter().zip(variants) {
+                if let Some((_, rules)) = variant.filter(|(text, _)| known.insert(text.clone())) {
+                    field.push(Candidate {
+                        change,
+                        rules,
+                        top_plans: parent.top_plans.clone(),
+                        adversary_score: parent.adversary_score,
+                    });
                 }
             }
         }

@@ -14,6 +14,7 @@ use folkmoot_base::dice::Key;
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::scenario::{NONE, Scenario, Template, identifying_text};
 use rayon::prelude::*;
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -32,8 +33,24 @@ pub struct Lab<'a> {
     n_runs: u64,
 }
 
-/// Replicates that are run as one job.
-const REPLICATES_PER_JOB: u64 = 4;
+/// The most replicates that are run as one job, in the same buffers.
+const MAX_REPLICATES_PER_JOB: u64 = 8;
+
+/// Jobs are kept small enough for each thread to get this many, so that none waits long for the last.
+const JOBS_PER_THREAD: u64 = 16;
+
+/// A rule set that has been parsed once, for all the plans that are tried against it.
+pub(super) struct PreparedRules<'s> {
+    template: Template<'s>,
+    identifying_text: Cow<'s, str>,
+}
+
+impl<'s> PreparedRules<'s> {
+    pub fn new(rules: &'s Scenario) -> Self {
+        let template = rules.template().expect("rules that are searched have their text");
+        PreparedRules { template, identifying_text: identifying_text(&rules.resolved) }
+    }
+}
 
 impl<'a> Lab<'a> {
     /// A lab with so many threads, which change nothing; `progress` hears how many runs there have been.
@@ -67,16 +84,27 @@ impl<'a> Lab<'a> {
         plans: &[Option<&Plan>],
         replicates: Range<u64>,
     ) -> Result<Vec<Vec<Episode>>, Halt> {
+        self.run_prepared(&PreparedRules::new(rules), goal, plans, replicates)
+    }
+
+    /// As [`Lab::run`].
+    pub(super) fn run_prepared(
+        &mut self,
+        rules: &PreparedRules,
+        goal: Goal,
+        plans: &[Option<&Plan>],
+        replicates: Range<u64>,
+    ) -> Result<Vec<Vec<Episode>>, Halt> {
         let texts: Vec<String> = plans.iter().map(|plan| plan_text(*plan)).collect();
-        let Key(key) = Key::of(&format!("{}{goal:?}{texts:?}{replicates:?}", identifying_text(&rules.resolved)));
+        let Key(key) = Key::of(&format!("{}{goal:?}{texts:?}{replicates:?}", rules.identifying_text));
         let entry = if let Some(episodes) = self.past_episodes.remove(&key) {
             (key, episodes)
         } else {
-            let (stop, rules) = (self.stop, &rules.template().expect("rules that are searched have their text"));
-            let simulate = || {
-                texts.par_iter().with_max_len(1).map(|text| run_plan(rules, goal, text, &replicates, stop)).collect::<Vec<_>>()
-            };
-            let entry = (key, self.pool.threads().install(simulate).into_iter().collect::<Result<_, Halt>>()?);
+            let n_runs = plans.len() as u64 * replicates.end.saturating_sub(replicates.start);
+            let per_job = (n_runs / (JOBS_PER_THREAD * self.pool.size() as u64)).clamp(1, MAX_REPLICATES_PER_JOB);
+            let stop = self.stop;
+            let episodes = self.in_parallel(&texts, |text| run_plan(&rules.template, goal, text, (&replicates, per_job), stop));
+            let entry = (key, episodes.into_iter().collect::<Result<_, Halt>>()?);
             self.journal.as_mut().map_or(Ok(()), |journal| journal.keep(&entry))?;
             entry
         };
@@ -84,11 +112,18 @@ impl<'a> Lab<'a> {
         Ok(entry.1)
     }
 
+    /// Maps items on the lab's threads, and keeps their order.
+    pub(super) fn in_parallel<T: Sync, U: Send>(&self, items: &[T], map: impl Fn(&T) -> U + Sync + Send) -> Vec<U> {
+        self.pool.threads().install(|| items.par_iter().with_max_len(1).map(map).collect())
+    }
+
     /// What damage is measured against: see [`Episode::damage`].
     pub(super) fn baseline(&mut self, rules: &Scenario, terms: &Terms, first: u64) -> Result<f64, Halt> {
-        let n = if terms.goal == Goal::Standstill { 200 } else { 0 };
+        if terms.goal != Goal::Standstill {
+            return Ok(0.0);
+        }
         let shares: Vec<f64> =
-            self.run(rules, terms.goal, &[None], first..first + n)?[0].iter().filter_map(Episode::good_share).collect();
+            self.run(rules, terms.goal, &[None], first..first + 200)?[0].iter().filter_map(Episode::good_share).collect();
         Ok(folkmoot_base::stats::mean(&shares).unwrap_or(0.0))
     }
 
@@ -115,7 +150,13 @@ fn plan_text(plan: Option<&Plan>) -> String {
     plan.map_or_else(|| NONE.to_owned(), Plan::inline)
 }
 
-fn run_plan(rules: &Template, goal: Goal, plan: &str, replicates: &Range<u64>, stop: &AtomicBool) -> Result<Vec<Episode>, Halt> {
+fn run_plan(
+    rules: &Template,
+    goal: Goal,
+    plan: &str,
+    (replicates, per_job): (&Range<u64>, u64),
+    stop: &AtomicBool,
+) -> Result<Vec<Episode>, Halt> {
     let Some(scenario) = rules.with_adversary(plan) else { return Ok(Vec::new()) };
     let batch = |first: &u64| {
         let sim = Simulation::new(&scenario, *first);
@@ -126,9 +167,9 @@ fn run_plan(rules: &Template, goal: Goal, plan: &str, replicates: &Range<u64>, s
             }
             Episode::of(&mut sim, goal).filter(|_| !stop.load(Ordering::Relaxed))
         };
-        (*first..replicates.end.min(first + REPLICATES_PER_JOB)).take_while(|_| !stop.load(Ordering::Relaxed)).map(one).collect()
+        (*first..replicates.end.min(first + per_job)).take_while(|_| !stop.load(Ordering::Relaxed)).map(one).collect()
     };
-    let firsts: Vec<u64> = replicates.clone().step_by(REPLICATES_PER_JOB as usize).collect();
+    let firsts: Vec<u64> = replicates.clone().step_by(per_job as usize).collect();
     match catch_unwind(AssertUnwindSafe(|| firsts.par_iter().with_max_len(1).map(batch).collect::<Option<Vec<Vec<Episode>>>>())) {
         Ok(_) if stop.load(Ordering::Relaxed) => Err(Halt::Interruption),
         Ok(batches) => Ok(batches.unwrap_or_default().concat()),

@@ -5,7 +5,7 @@
 //! Clune 2015): without it a search refines variants of the second-best attack and loses the best.
 
 use super::episode::Episode;
-use super::plan_evaluator::Lab;
+use super::plan_evaluator::{Lab, PreparedRules};
 use super::plan_parameters::Scaler;
 use super::plan_space::Space;
 use super::{Goal, Halt, Plan, Terms};
@@ -144,6 +144,7 @@ pub fn usual_way(episodes: &[Episode]) -> ((u64, u64), bool) {
 pub struct Search<'s, 'a> {
     pub lab: &'s mut Lab<'a>,
     pub rules: &'s Scenario,
+    pub prepared: PreparedRules<'s>,
     pub terms: Terms,
     pub space: Space,
     pub objective: Objective,
@@ -159,7 +160,8 @@ impl<'s, 'a> Search<'s, 'a> {
         let (baseline, key) = (lab.baseline(rules, terms, FIRST_REPLICATE)?, Key::of(step));
         let dice = Dice::new(rules.seed, 0).stream(Purpose::Search, key, Key::NONE, 0);
         let (space, next_replicate) = (Space::of(rules, terms), 2 * FIRST_REPLICATE + (key.0 >> 4));
-        Ok(Search { lab, rules, terms: terms.clone(), space, objective: Objective::Return(1.0), dice, baseline, next_replicate })
+        let (prepared, objective) = (PreparedRules::new(rules), Objective::Return(1.0));
+        Ok(Search { lab, rules, prepared, terms: terms.clone(), space, objective, dice, baseline, next_replicate })
     }
 
     pub fn damage(&self, episode: &Episode) -> f64 {
@@ -207,7 +209,7 @@ impl<'s, 'a> Search<'s, 'a> {
         let first = self.next_replicate;
         self.next_replicate += (runs / field.len().max(1) as u64).max(1);
         let plans: Vec<_> = field.iter().map(|contender| Some(&contender.plan)).collect();
-        let results = self.lab.run(self.rules, self.terms.goal, &plans, first..self.next_replicate)?;
+        let results = self.lab.run_prepared(&self.prepared, self.terms.goal, &plans, first..self.next_replicate)?;
         for (contender, episodes) in field.iter_mut().zip(results) {
             if episodes.is_empty() { contender.episodes.clear() } else { contender.episodes.extend(episodes) }
         }
