@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Builds this checkout and an earlier commit, and measures both in turns: benches/against.sh COMMIT [PATTERN]
-# A ratio is the median over rounds, of processor time unless it says otherwise. PATTERN selects rows by name.
+# A ratio is of processor time unless it says otherwise, and the median where there are several rounds. PATTERN selects rows by name.
 # All rows take about half an hour, and need GNU time, valgrind and, for the threads, two idle cores.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -11,7 +11,7 @@ trap 'rm -rf "$out"' EXIT
 export FOLKMOOT_BROWSER=none
 partnership=scenarios/partnership.toml shape=scenarios/bench/r1_shape.toml
 
-[ -d "$old" ] || { mkdir -p "$old" && git archive "$commit" | tar -x -C "$old"; }
+[ -f "$old/extracted" ] || { mkdir -p "$old" && git archive "$commit" | tar -x -C "$old" && touch "$old/extracted"; }
 for tree in "$old" "$new"; do
   release=$tree/target/release
   cargo build --quiet --release --locked --manifest-path "$tree/Cargo.toml" --target-dir "$tree/target"
@@ -50,7 +50,11 @@ ratio() {
   shift 2
   wanted "$name" || return 0
   for ((round = 0; round < rounds; round++)); do
-    before=$(measure "$old" "$@") && after=$(measure "$new" "$@") || exit 1
+    if ((round % 2)); then
+      after=$(measure "$new" "$@") && before=$(measure "$old" "$@") || exit 1
+    else
+      before=$(measure "$old" "$@") && after=$(measure "$new" "$@") || exit 1
+    fi
     echo "$before $after"
   done >"$out/rounds"
   cut -d ' ' -f 1,4 "$out/rounds" | median "$name"
@@ -81,10 +85,19 @@ for mode in engine metrics; do
 done
 ratio 'reference model' 9 workload engine $shape 10 people.members.count=3000
 ratio 'fixed cost of run' 15 folkmoot run $partnership --replicates 1
-ratio 'brief' 1 folkmoot brief scenarios/funder_control.toml $partnership
+ratio 'brief' 3 folkmoot brief scenarios/funder_control.toml $partnership
 ratio 'stress' 1 folkmoot stress $partnership
 threads 'threads, one page' 3 brief scenarios/funder_control.toml $partnership
 threads 'threads, attack search' 1 stress $partnership --runs 4000
+if wanted 'first attacks'; then
+  SECONDS=0
+  "$new/target/release/folkmoot" stress $partnership --no-changes --force --out "$out/results" 2>&1 | while read -r line; do
+    case $line in
+      'First attack found'*) printf '%-44s %s s\n' 'first attacks, preview' $SECONDS ;;
+      *'at stake') printf '%-44s %s s\n' 'first attacks, final list' $SECONDS ;;
+    esac
+  done
+fi
 cost 'million, engine' workload engine benches/million.toml 1
 cost 'million, ten metrics' workload metrics benches/million.toml 1
 cost 'million, run' folkmoot run benches/million.toml --replicates 1

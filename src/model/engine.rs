@@ -101,7 +101,8 @@ impl<'s> Simulation<'s> {
         self.world.events()
     }
 
-    /// Skips a step that has nothing to do. With debug assertions it runs all the same, and must not cause anything.
+    /// Skips a step that has nothing to do. With debug assertions it runs all the same, and must not change the events, readers,
+    /// free money or seats; the golden hashes, which hold with and without them, cover the rest.
     #[inline(always)]
     fn run_if(&mut self, is_needed: bool, step: impl FnOnce(&mut Self)) {
         let effects = |sim: &Self| {

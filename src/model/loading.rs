@@ -103,7 +103,8 @@ impl Scenario {
 
     /// The scenario for a search among adversaries; `None` of one that has let go of its text.
     pub fn template(&self) -> Option<Template<'_>> {
-        Template::from_scenario(self, &TABLES)
+        // The names were checked when the scenario was loaded, and an adversary adds none.
+        Template::from_scenario(self, &Tables { clash_of_group: |_, _| None, clash_of_kind: |_, _| None, ..TABLES })
     }
 }
 

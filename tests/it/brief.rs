@@ -117,7 +117,21 @@ fn an_assumption_gets_more_trials_only_while_its_verdict_is_open_whatever_the_th
     assert!(!stopped_at_once.is_empty() && steps().any(|step| step["assumed"] == false && step["n"] != 20));
     let best = &one["results"]["choice"]["best"];
     assert!(stopped_at_once.iter().all(|step| step["best"] == *best && step["lost_leads"] == json!([])));
-    assert!(steps().filter(|step| step["best"] != *best).all(|step| step["n"] == 60), "a reversal gets all trials");
+}
+
+#[test]
+#[ignore = "slow: `.ci/run full` runs it"]
+fn an_assumption_that_reverses_the_recommendation_gets_all_trials() {
+    let folder = tempfile::tempdir().expect("there is room");
+    let scenarios = format!("'{0}/scenarios/partnership.toml' '{0}/scenarios/board_approval.toml'", env!("CARGO_MANIFEST_DIR"));
+    let done = crate::help_examples::shell(
+        &format!("FOLKMOOT_BROWSER=none folkmoot brief {scenarios} --trials 160 --json"),
+        folder.path(),
+    );
+    let results = &serde_json::from_slice::<Value>(&done.stdout).expect("it prints JSON")["results"];
+    let steps = items(&results["asked"]).iter().flat_map(|asked| items(&asked["steps"]));
+    let trials: Vec<&Value> = steps.filter(|step| step["best"] != results["choice"]["best"]).map(|step| &step["n"]).collect();
+    assert!(!trials.is_empty() && trials.iter().all(|n| **n == 160), "{trials:?}");
 }
 
 #[test]

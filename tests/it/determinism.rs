@@ -129,3 +129,29 @@ fn observing_changes_nothing() {
     assert_eq!(unseen.world().proposals().outcome(), seen.world().proposals().outcome());
     assert_eq!(unseen.world().proposals().decided(), seen.world().proposals().decided());
 }
+
+/// No shipped scenario has independent readers who lose a seat and regain it while a conspicuous proposal is open.
+#[test]
+fn independent_readers_who_regain_a_seat_read_as_in_the_released_model() {
+    let text = r#"
+        schema = 1
+        question = "Who takes part?"
+        horizon = "2 years"
+        seed = 7
+        people.watch = { archetype = "core_team_member", count = 8, seats = ["watch"] }
+        people.members = { archetype = "community_member", count = 60, seats = ["members"], alone = true, attention = "1 item per 60 days" }
+        bodies.watch = { kind = "council" }
+        bodies.members = { kind = "stakeholder_group", inactive = { after = "20 days", asks = "1 per 20 days", returns = "1 per 10 days" } }
+        cells.team = { members = 5, work = { arrivals = "1 per month", size = 1000, selective = false } }
+        decisions.operational.route = [
+            { name = "watch", optimistic = { body = "watch", window = "7 days", objections = { seats = 8 } } },
+            { name = "first", optimistic = { body = "members", window = "30 days", objections = { seats = 50 } } },
+            { name = "second", vote = { body = "members", period = "30 days" } },
+        ]"#;
+    let scenario = Scenario::parse("regained", text).unwrap_or_else(|problems| panic!("{problems}"));
+    let (mut sim, mut record) = (Simulation::new(&scenario, 0), Record::new(&scenario));
+    while sim.step() {
+        record.observe(sim.world(), sim.events());
+    }
+    assert_eq!(record.society.participation().map(|share| share.to_string()).as_deref(), Some("0.8859587069596324"));
+}

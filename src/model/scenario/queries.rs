@@ -36,7 +36,8 @@ impl Scenario {
     }
 
     /// Returns whether members of a group may have to share their attention among proposals. They never do if each proposal gets
-    /// all of it, or if a given turnout says who takes part in every stage that could reach them.
+    /// all of it, or if a given turnout says who takes part in every stage that could reach them. It mirrors the calls
+    /// of `World::assign_to_readers`.
     pub(crate) fn shares_attention(&self, id: GroupId) -> bool {
         let is_member = |body: BodyId| self.bodies[body.idx()].groups_in_any_version.contains(&id);
         let is_read = |stage: &Stage| match stage.decider {

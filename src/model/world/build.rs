@@ -181,7 +181,7 @@ impl GroupSampler<'_> {
             parties.protests.push(false);
             parties.purse.extend(has_purses.then_some(group.purse));
             parties.reputation.extend(scenario.organisation.reputation.map(|rule| rule.start));
-            reading_queue.add_reader(row.attention.unwrap_or_else(&mut attention).max(0.0) * days, !has_desk);
+            reading_queue.add_reader(row.attention.unwrap_or_else(&mut attention).max(0.0) * days, has_desk);
         }
     }
 

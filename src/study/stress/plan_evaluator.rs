@@ -37,7 +37,7 @@ pub struct Lab<'a> {
 const MAX_REPLICATES_PER_JOB: u64 = 8;
 
 /// Jobs are kept small enough for each thread to get this many, so that none waits long for the last.
-const JOBS_PER_THREAD: u64 = 16;
+const JOBS_PER_THREAD: u64 = 12;
 
 /// A rule set that has been parsed once, for all the plans that are tried against it.
 pub(super) struct PreparedRules<'s> {

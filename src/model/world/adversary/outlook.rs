@@ -46,7 +46,7 @@ impl World<'_> {
     }
 
     /// Returns whether any of today's insiders may yet propose. While rules and members do not change, whoever has left, is barred or
-    /// has given up never does again.
+    /// has given up never does again. These are the lasting conditions of `choose_insider_proposer`.
     fn has_possible_proposer(&self, source: &Source) -> bool {
         let may_ask = |party: PartyId| {
             let is_insider = self.parties.bought[party.idx()] && self.parties.active[party.idx()];

@@ -12,16 +12,18 @@ use folkmoot_base::dice::Purpose;
 use folkmoot_base::math;
 use folkmoot_base::math::simd::{MAX_FLAGS, Positions, vectorised};
 use folkmoot_base::units::{PartyId, Tick};
+use std::hint::select_unpredictable;
 use std::ops::Range;
 
 impl World<'_> {
     /// Before another stage asks: what those who read alone still need of the proposal.
     pub(in crate::world) fn save_reading_progress(&mut self, slot: Slot) {
-        let World { seats, states, reading_queue, .. } = self;
+        let World { seats, states, reading_queue, proposals, .. } = self;
         let state = &mut states[slot.idx()];
         let Some(body) = state.audience else { return };
         let (had, salience) = (f64::from(state.stage_state.had(Tick::NEVER).0), state.salience);
         for run in seats.runs(body).iter().filter(|run| self.scenario.groups[run.group].alone) {
+            state.readers.work_out_all(run.parties(), proposals.need[state.proposal.idx()] / salience);
             let Readers { marks, number, .. } = &mut state.readers;
             let rates = &reading_queue.independent_schedule.rates[run.parties()];
             for ((marks, need), rate) in marks[run.parties()].iter_mut().zip(&mut number[run.parties()]).zip(rates) {
@@ -33,11 +35,12 @@ impl World<'_> {
 
     /// Attention that is owed is missing on everything that lies on the desk of a reader who reads each item alone.
     fn charge_reading_debts(&mut self) {
-        let World { reading_queue, states, open_proposals, now, .. } = self;
+        let World { reading_queue, states, proposals, open_proposals, now, .. } = self;
         reading_queue.independent_schedule.pay_debts(|party, lost| {
             for slot in open_proposals.open() {
                 let state = &mut states[slot.idx()];
                 if state.stage_state.stopped > *now && state.readers.has(party, Flags::QUEUED) {
+                    state.readers.work_out(party.idx(), proposals.need[state.proposal.idx()] / state.salience);
                     state.readers.number[party.idx()] += lost;
                 }
             }
@@ -65,7 +68,7 @@ impl World<'_> {
                 let mut n_done = 0;
                 for (party, luck) in some {
                     let p = party.idx();
-                    if !marks[p].any(Flags::QUEUED) {
+                    if !marks[p].only(Flags::QUEUED, Flags::LATENT) {
                         continue;
                     }
                     let left = number[p] - notes.rate(*party) * had;
@@ -115,7 +118,7 @@ impl World<'_> {
             let n_in_time = vectorised(
                 #[inline(always)]
                 || {
-                    queue_unread(marks, needs, (stretch, salience));
+                    queue_unread((marks, needs, rates), (stretch, salience), days);
                     list_readers_in_time((marks, needs, rates), days, parties)
                 },
             );
@@ -135,6 +138,7 @@ impl World<'_> {
         let (state, schedule) = (&mut states[slot.idx()], &mut reading_queue.independent_schedule);
         let at = state.proposal.idx();
         let mut luck = rng.stream(Purpose::Judgement, proposals.lineage[at].0, self.scenario.groups[group].key, 0);
+        state.readers.work_out_all(range.clone(), proposals.need[at] / state.salience);
         // Objections are made in the evening, after the day's reading.
         let tomorrow = Tick(now.0 + 1);
         let had = f64::from(state.stage_state.had(tomorrow).0);
@@ -156,20 +160,27 @@ impl World<'_> {
     }
 }
 
-/// Marks as queued the readers who may act and have not read the proposal, and sets the attention that each needs for it.
+/// Marks as queued the readers who may act and have not read the proposal, and sets the attention that they need for it. The need
+/// of those who cannot finish within `days` stays latent.
 ///
 /// * `stretch`: the mean need, in items, at this `salience`.
 #[inline(always)]
-fn queue_unread(marks: &mut [Flags], needs: &mut [f64], (stretch, salience): (f64, f64)) {
-    for (marks, need) in marks.iter_mut().zip(needs) {
-        // Computing a logarithm for everybody is faster than picking out those who need one.
-        let drawn = -stretch * math::wide::logarithm(*need);
-        let (is_unread, left) = (marks.only(Flags::MAY_ACT, Flags::READ), *need / salience);
-        let queued = if marks.any(Flags::LATENT) { drawn } else { left };
-        *need = if is_unread { queued } else { *need };
+fn queue_unread((marks, needs, rates): (&mut [Flags], &mut [f64], &[f64]), (stretch, salience): (f64, f64), days: f64) {
+    for ((marks, need), rate) in marks.iter_mut().zip(needs).zip(rates) {
+        let (is_unread, is_latent, old) = (marks.only(Flags::MAY_ACT, Flags::READ), marks.any(Flags::LATENT), *need);
+        let is_drawn = is_unread & is_latent & may_finish_in_time(old, stretch, rate * days);
+        // Computing both for everybody is faster than picking out those who need one.
+        let (drawn, left) = (-stretch * math::wide::logarithm(old), old / salience);
+        *need = select_unpredictable(is_drawn, drawn, select_unpredictable(is_unread & !is_latent, left, old));
         marks.set_if(Flags::QUEUED, is_unread);
-        marks.clear(if is_unread { Flags::LATENT } else { Flags::NONE });
+        marks.clear_if(Flags::LATENT, is_drawn);
     }
+}
+
+/// Whether `-stretch * ln(u)` may be below `reach`, without a logarithm: `-ln u >= 2 (1 - u) / (1 + u)` for u in (0, 1].
+#[inline(always)]
+fn may_finish_in_time(u: f64, stretch: f64, reach: f64) -> bool {
+    2.0 * (1.0 - u) * stretch < (1.0 + u) * reach
 }
 
 /// Lists, by their place in the batch, the unread readers who need less than so many days, and returns how many they are.
@@ -179,12 +190,27 @@ fn list_readers_in_time((marks, needs, rates): (&[Flags], &[f64], &[f64]), days:
     let chunks = marks.chunks(MAX_FLAGS).zip(needs.chunks(MAX_FLAGS)).zip(rates.chunks(MAX_FLAGS));
     for (first, ((marks, needs), rates)) in (0..).step_by(MAX_FLAGS).zip(chunks) {
         let readers = marks.iter().zip(needs).zip(rates);
-        for at in
-            Positions::of(readers.map(|((marks, need), rate)| marks.only(Flags::MAY_ACT, Flags::READ) & (*need < rate * days)))
-        {
+        for at in Positions::of(
+            readers.map(|((marks, need), rate)| marks.only(Flags::MAY_ACT, Flags::READ | Flags::LATENT) & (*need < rate * days)),
+        ) {
             places[n_listed] = PartyId(first | at as u32);
             n_listed += 1;
         }
     }
     n_listed
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_short_cut_never_passes_over_a_reader_who_comes_in_time() {
+        for k in 1..10_000 {
+            let u = f64::from(k) / 10_000.0;
+            let need = -0.7 * math::ln(u);
+            assert!(may_finish_in_time(u, 0.7, need * (1.0 + 1e-12)), "{u}");
+        }
+        assert!(!may_finish_in_time(0.1, 1.0, 0.5), "and passes over those who do not");
+    }
 }

@@ -8,9 +8,10 @@ use crate::scenario::{Group, Scenario};
 use crate::world::attention::reading_queue::{ReadingAssignment, ReadingQueue};
 use crate::world::decisions::slot::Slot;
 use folkmoot_base::dice::Stream;
-use folkmoot_base::math;
+use folkmoot_base::math::{self, simd::vectorised};
 use folkmoot_base::units::{GroupId, PartyId};
 use std::mem::take;
+use std::ops::Range;
 
 /// What is true of a reader, yes or no.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -21,7 +22,7 @@ impl Flags {
     pub const NONE: Flags = Flags(0);
     /// The proposal lies unread on the reader's desk.
     pub const QUEUED: Flags = Flags(1);
-    /// What it needs is still the uniform number that its need follows from. Never set with `QUEUED`.
+    /// What it needs is still the uniform number that its need follows from: few are read in time, so most are never worked out.
     pub const LATENT: Flags = Flags(1 << 1);
     /// It has been read: what was read in one stage stays read.
     pub const READ: Flags = Flags(1 << 2);
@@ -55,6 +56,11 @@ impl Flags {
     /// Sets these if a condition holds, without a branch.
     pub fn set_if(&mut self, marks: Flags, condition: bool) {
         self.0 |= marks.0 * u8::from(condition);
+    }
+
+    /// Takes these away if a condition holds, without a branch.
+    pub fn clear_if(&mut self, marks: Flags, condition: bool) {
+        self.0 &= !(marks.0 * u8::from(condition));
     }
 
     /// A stage opens: whoever is there has a seat and may act, and what was objected in an earlier stage is past.
@@ -196,6 +202,15 @@ impl Readers {
         }
     }
 
+    /// Works out what those of a range need on whose desks it lies.
+    pub fn work_out_all(&mut self, range: Range<usize>, stretch: f64) {
+        let (marks, numbers) = (&mut self.marks[range.clone()], &mut self.number[range]);
+        vectorised(
+            #[inline(always)]
+            || work_out_queued(marks, numbers, stretch),
+        );
+    }
+
     /// Puts the item on the desk of a reader who shares its attention.
     pub fn put_on(&mut self, reading_queue: &mut ReadingQueue, party: PartyId, paper: ReadingAssignment) {
         reading_queue.enqueue_item(party, self.number[party.idx()], paper);
@@ -212,9 +227,18 @@ impl Readers {
 
     /// Clears the item away for good: nobody will ask how much was unread.
     pub fn clear_away(&mut self, reading_queue: &mut ReadingQueue, party: PartyId, slot: Slot) {
-        if self.marks[party.idx()].take(Flags::QUEUED) && !reading_queue.is_independent_reader(party) {
+        if self.marks[party.idx()].take(Flags::QUEUED) && reading_queue.has_desk(party) {
             reading_queue.withdraw_item(party, slot).expect("what is queued lies on the desk");
         }
+    }
+}
+
+#[inline(always)]
+fn work_out_queued(marks: &mut [Flags], numbers: &mut [f64], stretch: f64) {
+    for (marks, number) in marks.iter_mut().zip(numbers) {
+        let is_due = marks.only(Flags::QUEUED | Flags::LATENT, Flags::NONE);
+        *number = std::hint::select_unpredictable(is_due, -stretch * math::wide::logarithm(*number), *number);
+        marks.clear_if(Flags::LATENT, is_due);
     }
 }
 

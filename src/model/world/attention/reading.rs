@@ -15,7 +15,7 @@ use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
 use crate::world::{Parties, Proposals, World};
 use folkmoot_base::dice::{Dice, Purpose};
 use folkmoot_base::math;
-use folkmoot_base::units::{PartyId, Tick};
+use folkmoot_base::units::{GroupId, PartyId, Tick};
 use std::ops::Range;
 
 /// What follows from having read a proposal, and from nothing else.
@@ -110,6 +110,7 @@ impl World<'_> {
         if self.scenario.groups[group].alone {
             self.schedule_reading(slot, group, range);
         } else {
+            debug_assert!(self.root.shares_attention(GroupId::at(group)), "whoever is asked to read has a desk");
             let paper = ReadingAssignment { slot, proposal: state.proposal, salience: state.salience };
             for p in range {
                 if state.readers.marks[p].any(Flags::MAY_ACT) && !state.readers.marks[p].any(Flags::READ) {
@@ -128,7 +129,7 @@ impl World<'_> {
         state.stage_state.stopped = morning;
         for run in seats.runs(body) {
             let range = run.parties();
-            if range.clone().next().is_some_and(|p| !reading_queue.is_independent_reader(PartyId::at(p))) {
+            if range.clone().next().is_some_and(|p| reading_queue.has_desk(PartyId::at(p))) {
                 range.clone().for_each(|p| state.readers.take_off(reading_queue, PartyId::at(p), slot));
             }
             state.readers.marks[range].iter_mut().for_each(|marks| marks.clear(Flags::MAY_ACT));

@@ -12,7 +12,7 @@
 //! What is left of a tick after an item is finished goes to the others in the same tick, solved exactly, in order of
 //! completion, ties by proposal. An independent reader gives every item the full rate: see `read_schedule`.
 
-use crate::reuse::{ReusableBuffer, emptied};
+use crate::reuse::ReusableBuffer;
 use crate::world::attention::read_schedule::ReadSchedule;
 use crate::world::decisions::slot::Slot;
 use folkmoot_base::units::{PartyId, ProposalId};
@@ -39,7 +39,7 @@ pub(in crate::world) struct ReadingAssignment {
 }
 
 /// The place of whoever has no desk: see [`Scenario::shares_attention`](crate::scenario::Scenario::shares_attention).
-const INDEPENDENT_READER_INDEX: u32 = u32::MAX;
+const NO_DESK: u32 = u32::MAX;
 
 /// The reading of one member who shares its attention among its items.
 #[derive(Clone, Debug)]
@@ -111,16 +111,18 @@ pub(in crate::world) struct ReadingQueue {
 impl ReadingQueue {
     /// Clears all desks and keeps their buffers.
     pub(in crate::world) fn clear(&mut self) {
-        self.independent_schedule.clear();
-        self.spare_lists.extend(self.desks.iter_mut().rev().map(|desk| desk.unread_items.emptied()));
-        *self = emptied!(self as ReadingQueue: index_by_party, desks, places_in_use; spare_lists, independent_schedule);
+        let ReadingQueue { index_by_party, desks, spare_lists, places_in_use, independent_schedule } = self;
+        spare_lists.extend(desks.drain(..).rev().map(|mut desk| desk.unread_items.emptied()));
+        index_by_party.clear();
+        places_in_use.clear();
+        independent_schedule.clear();
     }
 
-    /// Adds the next party: the items that it reads in a tick, and whether it does without a desk.
-    pub(in crate::world) fn add_reader(&mut self, rate: f64, alone: bool) {
+    /// Adds the next party: the items that it reads in a tick, and whether it has a desk.
+    pub(in crate::world) fn add_reader(&mut self, rate: f64, has_desk: bool) {
         self.independent_schedule.rates.push(rate);
-        if alone {
-            self.index_by_party.push(INDEPENDENT_READER_INDEX);
+        if !has_desk {
+            self.index_by_party.push(NO_DESK);
             return;
         }
         let party = PartyId::at(self.index_by_party.len());
@@ -144,7 +146,7 @@ impl ReadingQueue {
     /// Sets the rate of a party that has nothing to read yet.
     pub(in crate::world) fn set_rate(&mut self, party: PartyId, rate: f64) {
         self.independent_schedule.rates[party.idx()] = rate;
-        if !self.is_independent_reader(party) {
+        if self.has_desk(party) {
             let desk = self.desk_of(party);
             (desk.rate, desk.speed) = (rate, f64::INFINITY);
         }
@@ -154,9 +156,9 @@ impl ReadingQueue {
         &mut self.desks[self.index_by_party[party.idx()] as usize]
     }
 
-    /// Whether a party has no desk.
-    pub(in crate::world) fn is_independent_reader(&self, party: PartyId) -> bool {
-        self.index_by_party[party.idx()] == INDEPENDENT_READER_INDEX
+    /// Whether a party may have to share its attention among items.
+    pub(in crate::world) fn has_desk(&self, party: PartyId) -> bool {
+        self.index_by_party[party.idx()] != NO_DESK
     }
 
     /// Puts an item on the desk of a sharer that still needs `need` items' worth of attention.
@@ -176,11 +178,11 @@ impl ReadingQueue {
 
     /// Attention spent in a meeting or in judging is taken from the days that follow.
     pub(in crate::world) fn charge_attention(&mut self, party: PartyId, items: f64) {
-        if self.is_independent_reader(party) {
-            self.independent_schedule.charge(party, items);
-        } else {
+        if self.has_desk(party) {
             let desk = self.desk_of(party);
             (desk.debt, desk.speed) = (desk.debt + items, f64::INFINITY);
+        } else {
+            self.independent_schedule.charge(party, items);
         }
     }
 

@@ -71,7 +71,7 @@ impl<'s> SideBySide<'s> {
         for (p, group) in world.parties.group.iter().enumerate() {
             let rate = (2.0 * chance.uniform() * chance.uniform() - 0.02).max(0.0);
             let alone = scenario.groups[group.idx()].alone;
-            world.reading_queue.add_reader(rate, alone);
+            world.reading_queue.add_reader(rate, !alone);
             readers.push(Reader { party: PartyId::at(p), rate, alone, debt: 0.0, needs: Vec::new() });
         }
         let plans = scenario.sources.iter().position(|source| scenario.kinds[source.kind.idx()].name == "strategy");
@@ -181,7 +181,7 @@ fn everybody_finishes_what_it_would_if_it_read_every_day() {
             both.morning();
             let [fast, slow] = both.read();
             assert_eq!(fast, slow, "seed {seed}, day {day}");
-            fast.iter().for_each(|(party, _)| n_read[usize::from(both.world.reading_queue.is_independent_reader(*party))] += 1);
+            fast.iter().for_each(|(party, _)| n_read[usize::from(!both.world.reading_queue.has_desk(*party))] += 1);
             both.evening();
         }
     }

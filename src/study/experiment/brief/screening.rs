@@ -1,8 +1,9 @@
 //! Runs the rule sets under each other answer to a question, with few trials where the recommendation is safe and many where it is not.
 //!
 //! # Why
-//! An answer stops early only if the recommendation holds and the page would say the same at both ends of every interval. A reversal
-//! always gets the full number of trials, so the figures and intervals shown for it are those of a fixed sample.
+//! An answer stops early only if the recommendation holds and the page would say the same at both ends of every 95 % interval. A
+//! reversal always gets the full number of trials, so its figures and intervals are those of a fixed sample. A lost lead can be
+//! reported after fewer, and the page gives no interval for it.
 
 use super::assumptions::{Alternative, Assumption};
 use super::trials::{PowerDetail, TrialRunner, Trials};
@@ -62,6 +63,7 @@ impl Screening<'_> {
     fn simulate(&self, scenarios: &[Scenario]) -> Result<Trials, Halt> {
         let BriefRequest { screened, trials, .. } = *self.request;
         let mut found = self.runner.run(scenarios, 0..POWER_REPLICATES.min(screened).min(trials), PowerDetail::TopMember)?;
+        let is_attacked = scenarios.iter().any(|scenario| scenario.organisation.adversary.is_some());
         let first_look = screened.min(Trials::FEWEST as u64);
         for to in [first_look, screened, RECHECK_REPLICATES, MAX_ANSWER_REPLICATES].map(|to| to.min(trials)) {
             if to > found.n() as u64 {
@@ -69,7 +71,7 @@ impl Screening<'_> {
                 found.extend(self.runner.run(scenarios, found.n() as u64..to, power)?);
             }
             let is_screened = to >= screened.min(trials);
-            if is_screened && !self.seems_to_reverse(&found) || self.is_settled(&found, is_screened) {
+            if is_screened && !self.seems_to_reverse(&found) || self.is_settled(&found, is_attacked, is_screened) {
                 break;
             }
         }
@@ -87,14 +89,21 @@ impl Screening<'_> {
     }
 
     /// Returns whether more trials are unlikely to change what the page says. Before the screening is complete, that must be nothing.
-    fn is_settled(&self, found: &Trials, is_screened: bool) -> bool {
-        let [worst, best] = &found.at_both_ends(self.pair[0]);
-        let drawbacks = |trials: &Trials| (trials.loses(self.pair), trials.lost_leads(&self.leads, self.pair));
-        if is_screened {
-            !self.seems_to_choose_another(worst) && drawbacks(worst) == drawbacks(best)
-        } else {
-            !self.seems_to_reverse(worst) && !self.seems_to_reverse(found)
-        }
+    fn is_settled(&self, found: &Trials, is_attacked: bool, is_screened: bool) -> bool {
+        let [worst, best] = &found.at_both_ends(self.pair[0], is_attacked);
+        let (at_worst, at_best) = (self.drawbacks(worst), self.drawbacks(best));
+        let is_certain = if is_screened { at_worst == at_best } else { !at_worst.contains(&true) };
+        is_certain && !self.seems_to_choose_another(found) && !self.seems_to_choose_another(worst)
+    }
+
+    /// Returns, for each thing that the page can hold against the recommendation, whether the means alone say so.
+    fn drawbacks(&self, trials: &Trials) -> Vec<bool> {
+        let is_behind =
+            |row: Row, part: f64| trials.lead(row, self.pair).is_some_and(|(lead, _)| -lead > part * trials.matters(row));
+        let loses_more = [0.5, 1.0].map(|part| is_behind(Row::Taken, part) && !self.baseline.loses(self.pair));
+        let lost = trials.lost_leads(&self.leads, self.pair);
+        let leads = self.leads.iter().flat_map(|(row, _)| [lost.iter().any(|lost| lost.criterion == *row), is_behind(*row, 1.0)]);
+        loses_more.into_iter().chain(leads).collect()
     }
 
     /// Another choice counts only where it is surely better than that of the page.
