@@ -209,7 +209,7 @@ mod tests {
     fn reading_queue(rate: f64) -> ReadingQueue {
         let mut reading_queue = ReadingQueue::default();
         reading_queue.clear();
-        reading_queue.add_reader(rate, false);
+        reading_queue.add_reader(rate, true);
         reading_queue
     }
 
