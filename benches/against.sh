@@ -27,13 +27,15 @@ measure() {
   awk '{ print $1 + $2, $3, $4 / 1000 }' "$out/time"
 }
 
+# count TREE ARGUMENT...: the instructions of the workload, whose own output is left in a file.
+count() {
+  valgrind --tool=callgrind --callgrind-out-file=/dev/null "$1/target/release/workload" "${@:2}" 2>&1 >"$out/log" |
+    awk '/Collected/ { print $NF }'
+}
+
 # instructions TREE MODE: millions of instructions for one more run of the partnership.
 instructions() {
-  local runs
-  for runs in 1 101; do
-    valgrind --tool=callgrind --callgrind-out-file=/dev/null "$1/target/release/workload" "$2" $partnership $runs 2>&1 |
-      awk '/Collected/ { print $NF }'
-  done | awk 'NR == 1 { first = $1 } END { printf "%.2f\n", ($1 - first) / 1e8 }'
+  echo "$(count "$1" "$2" $partnership 1) $(count "$1" "$2" $partnership 101)" | awk '{ printf "%.2f\n", ($2 - $1) / 1e8 }'
 }
 
 wanted() { [[ $1 =~ $pattern ]]; }
@@ -79,14 +81,25 @@ cost() {
   ! wanted "$name" || measure "$new" "$@" | awk -v name="$name" '{ printf "%-44s %.2f s, %.0f MB\n", name, $1, $3 }'
 }
 
+# growth NAME EDIT...: instructions for each pair, and memory, of one run of the reference model.
+growth() {
+  local run=(engine "$shape" 1 people.members.count=3000 "${@:2}") total pairs
+  wanted "$1" || return 0
+  total=$(count "$new" "${run[@]}") && pairs=$(cut -d ' ' -f 1 "$out/log")
+  measure "$new" workload "${run[@]}" |
+    awk -v name="$1" -v total="$total" -v pairs="$pairs" '{ printf "%-44s %.0f instructions a pair, %.0f MB\n", name, total / pairs, $3 }'
+}
+
 for mode in engine metrics; do
   ! wanted "$mode, instructions" || echo "$(instructions "$old" $mode) $(instructions "$new" $mode)" | median "$mode, instructions"
   ratio "$mode, time" 15 workload $mode $partnership 250
 done
 ratio 'reference model' 9 workload engine $shape 10 people.members.count=3000
 ratio 'fixed cost of run' 15 folkmoot run $partnership --replicates 1
-ratio 'brief' 3 folkmoot brief scenarios/funder_control.toml $partnership
-ratio 'stress' 1 folkmoot stress $partnership
+ratio 'brief, funders' 1 folkmoot brief scenarios/funder_control.toml $partnership
+ratio 'brief, board' 1 folkmoot brief $partnership scenarios/board_approval.toml
+ratio 'stress, short' 1 folkmoot stress $partnership --runs 6000
+ratio 'stress, full' 1 folkmoot stress $partnership
 threads 'threads, one page' 3 brief scenarios/funder_control.toml $partnership
 threads 'threads, attack search' 1 stress $partnership --runs 4000
 if wanted 'first attacks'; then
@@ -103,8 +116,7 @@ cost 'million, ten metrics' workload metrics benches/million.toml 1
 cost 'million, run' folkmoot run benches/million.toml --replicates 1
 cost 'memory, 500 replicates' folkmoot run $partnership --replicates 500
 cost 'memory, 10 000 replicates' folkmoot run $partnership --replicates 10000
-members=people.members.count=3000
-cost 'growth, as it is' workload engine $shape 20 $members
-cost 'growth, ten times the members' workload engine $shape 20 people.members.count=30000
-cost 'growth, ten times the horizon' workload engine $shape 20 $members 'horizon="2000 days"'
-cost 'growth, ten times the proposals' workload engine $shape 20 $members cells.{first,second}.work.arrivals='"5 per day"'
+growth 'growth, 3 000 members'
+growth 'growth, ten times the members' people.members.count=30000
+growth 'growth, ten times the horizon' 'horizon="2000 days"'
+growth 'growth, ten times the proposals' cells.{first,second}.work.arrivals='"5 per day"'
