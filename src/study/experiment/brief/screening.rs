@@ -1,9 +1,8 @@
 //! Runs the rule sets under each other answer to a question, with few trials where the recommendation is safe and many where it is not.
 //!
 //! # Why
-//! An answer stops early only if the recommendation holds and the page would say the same at both ends of every 95 % interval. A
-//! reversal always gets the full number of trials, so its figures and intervals are those of a fixed sample. A lost lead can be
-//! reported after fewer, and the page gives no interval for it.
+//! An answer stops at the first look only if nothing speaks against the recommendation even at the unfavourable end of every 95 %
+//! interval. One that shows a drawback never stops early: the rule of half the best value can still turn it into a reversal.
 
 use super::assumptions::{Alternative, Assumption};
 use super::trials::{PowerDetail, TrialRunner, Trials};
@@ -71,7 +70,7 @@ impl Screening<'_> {
                 found.extend(self.runner.run(scenarios, found.n() as u64..to, power)?);
             }
             let is_screened = to >= screened.min(trials);
-            if is_screened && !self.seems_to_reverse(&found) || self.is_settled(&found, is_attacked, is_screened) {
+            if !self.seems_to_reverse(&found) && (is_screened || self.is_safe(&found.with_handicap(self.pair[0], is_attacked))) {
                 break;
             }
         }
@@ -79,31 +78,15 @@ impl Screening<'_> {
     }
 
     fn seems_to_reverse(&self, found: &Trials) -> bool {
-        let loses_more = found.loses(self.pair) && !self.baseline.loses(self.pair);
-        self.seems_to_choose_another(found) || loses_more || !found.lost_leads(&self.leads, self.pair).is_empty()
+        let (best, loses_more) = (self.pair[0], found.loses(self.pair) && !self.baseline.loses(self.pair));
+        let reverses = found.choice_but(best) != best || found.apparent_shortlist().preferring(best) != best;
+        reverses || loses_more || !found.lost_leads(&self.leads, self.pair).is_empty()
     }
 
-    fn seems_to_choose_another(&self, found: &Trials) -> bool {
-        let best = self.pair[0];
-        found.choice_but(best) != best || found.apparent_shortlist().preferring(best) != best
-    }
-
-    /// Returns whether more trials are unlikely to change what the page says. Before the screening is complete, that must be nothing.
-    fn is_settled(&self, found: &Trials, is_attacked: bool, is_screened: bool) -> bool {
-        let [worst, best] = &found.at_both_ends(self.pair[0], is_attacked);
-        let (at_worst, at_best) = (self.drawbacks(worst), self.drawbacks(best));
-        let is_certain = if is_screened { at_worst == at_best } else { !at_worst.contains(&true) };
-        is_certain && !self.seems_to_choose_another(found) && !self.seems_to_choose_another(worst)
-    }
-
-    /// Returns, for each thing that the page can hold against the recommendation, whether the means alone say so.
-    fn drawbacks(&self, trials: &Trials) -> Vec<bool> {
-        let is_behind =
-            |row: Row, part: f64| trials.lead(row, self.pair).is_some_and(|(lead, _)| -lead > part * trials.matters(row));
-        let loses_more = [0.5, 1.0].map(|part| is_behind(Row::Taken, part) && !self.baseline.loses(self.pair));
-        let lost = trials.lost_leads(&self.leads, self.pair);
-        let leads = self.leads.iter().flat_map(|(row, _)| [lost.iter().any(|lost| lost.criterion == *row), is_behind(*row, 1.0)]);
-        loses_more.into_iter().chain(leads).collect()
+    /// Returns whether the means alone show no drawback: no other choice, no lost lead, and neither more loss nor less value.
+    fn is_safe(&self, trials: &Trials) -> bool {
+        let is_behind = |row: Row| trials.lead(row, self.pair).is_some_and(|(lead, _)| -lead > trials.matters(row) / 2.0);
+        !(self.seems_to_reverse(trials) || is_behind(Row::Value) || is_behind(Row::Taken) && !self.baseline.loses(self.pair))
     }
 
     /// Another choice counts only where it is surely better than that of the page.

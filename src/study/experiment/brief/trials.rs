@@ -214,22 +214,19 @@ impl Trials {
         })
     }
 
-    /// Returns the trials as at the unfavourable and the favourable end for one rule set: each of its values is moved by the half-width
-    /// of the interval of its difference from the others. A rare theft may not have occurred yet, so under attack the money lost is
-    /// moved by at least what one run that lost everything would add.
-    pub(super) fn at_both_ends(&self, set: usize, is_attacked: bool) -> [Trials; 2] {
-        let mut ends = [self.clone(), self.clone()];
+    /// Returns the trials with each value of one rule set made worse by the half-width of the interval of its difference from the
+    /// others. A rare theft may not have occurred yet, so under attack the money lost rises by at least what one run that lost
+    /// everything would add.
+    pub(super) fn with_handicap(&self, set: usize, is_attacked: bool) -> Trials {
+        let mut trials = self.clone();
         for row in Row::COMPARED {
             let unseen = if is_attacked && row == Row::Taken { self.paid_in(set) / self.n() as f64 } else { 0.0 };
             let others = (0..self.sets()).filter(|other| *other != set).filter_map(|other| self.apart(row, [other, set]));
             let margin = others.map(|found| super::bounds(&found)).map(|(low, high)| (high - low) / 2.0).fold(unseen, f64::max);
-            let worse = if row.is_more_better() { -margin } else { margin };
-            for (trials, shift) in ends.iter_mut().zip([worse, -worse]) {
-                let values = trials.samples[set].runs.iter_mut().filter_map(|(_, values)| values[row as usize].as_mut());
-                values.for_each(|value| *value += shift);
-            }
+            let values = trials.samples[set].runs.iter_mut().filter_map(|(_, values)| values[row as usize].as_mut());
+            values.for_each(|value| *value += if row.is_more_better() { -margin } else { margin });
         }
-        ends
+        trials
     }
 
     /// The second rule set less the first, trial by trial; `None` where no trial has a value under both.
