@@ -8,6 +8,7 @@ use crate::world::{Parties, World};
 use folkmoot_base::math::{self, simd::vectorised_if_long};
 use folkmoot_base::rules::exit::{self, Takes};
 use folkmoot_base::units::{GroupId, Money, PartyId, ProposalId, Ratio, moved};
+use std::collections::VecDeque;
 use std::ops::Range;
 
 /// The parts of `F = S - w_d |y - x|^2 - chi L - phi l`.
@@ -55,7 +56,8 @@ pub(in crate::world) struct Sentiment {
     /// Share of the money whose funders have left, as far as that is remembered.
     exit_contagion: f64,
     is_unchanged: bool,
-    objectors: Vec<Objector>,
+    /// Sorted by proposal; objections to one proposal are in the order in which they were made.
+    objectors: VecDeque<Objector>,
 }
 
 impl Sentiment {
@@ -87,12 +89,20 @@ impl Sentiment {
 
     /// A party will resent it if this is carried out.
     pub fn note_objection(&mut self, party: PartyId, proposal: ProposalId) {
-        self.objectors.push(Objector { proposal, party });
+        let at = self.objections_to(proposal).end;
+        self.objectors.insert(at, Objector { proposal, party });
     }
 
     /// Objections to a proposal were heard; nothing is left to resent.
     pub fn forget_objections(&mut self, proposal: ProposalId) {
-        self.objectors.retain(|voice| voice.proposal != proposal);
+        self.objectors.drain(self.objections_to(proposal));
+    }
+
+    fn objections_to(&self, proposal: ProposalId) -> Range<usize> {
+        let n_before = |is_before: fn(&ProposalId, &ProposalId) -> bool| {
+            self.objectors.partition_point(|voice| is_before(&voice.proposal, &proposal))
+        };
+        n_before(ProposalId::lt)..n_before(ProposalId::le)
     }
 
     /// A party has left that paid in this share of all money, 0 to 1.
@@ -139,13 +149,12 @@ impl World<'_> {
 
     /// Those whose objection was overruled resent it.
     fn penalize_overruling(&mut self, proposal: ProposalId) {
-        let World { sentiment: Sentiment { objectors, .. }, parties, .. } = self;
-        for voice in objectors.iter().filter(|voice| voice.proposal == proposal) {
+        let World { sentiment, parties, .. } = self;
+        for voice in sentiment.objectors.drain(sentiment.objections_to(proposal)) {
             let p = voice.party.idx();
             let omega = self.scenario.groups[parties.group[p].idx()].omega;
             parties.satisfaction[p] += omega * self.scenario.organisation.feelings.overruled.0;
         }
-        objectors.retain(|voice| voice.proposal != proposal);
     }
 
     /// What a party feels now.
