@@ -10,6 +10,7 @@ pub(super) mod exits;
 pub(super) mod funder_influence;
 pub(super) mod ideal_points;
 pub(super) mod member_table;
+mod objectors;
 pub(super) mod protest;
 pub(super) mod removals;
 pub(super) mod reputation;

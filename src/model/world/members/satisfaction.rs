@@ -2,13 +2,13 @@
 //!
 #![doc = include_str!("../../odd/satisfaction.md")]
 
+use super::objectors::Objectors;
 use crate::event::Reason;
 use crate::reuse::emptied;
 use crate::world::{Parties, World};
 use folkmoot_base::math::{self, simd::vectorised_if_long};
 use folkmoot_base::rules::exit::{self, Takes};
 use folkmoot_base::units::{GroupId, Money, PartyId, ProposalId, Ratio, moved};
-use std::collections::VecDeque;
 use std::ops::Range;
 
 /// The parts of `F = S - w_d |y - x|^2 - chi L - phi l`.
@@ -42,13 +42,6 @@ impl Satisfaction {
     }
 }
 
-/// Somebody who objected to a proposal that is not completed yet.
-#[derive(Clone, Copy, Debug)]
-struct Objector {
-    proposal: ProposalId,
-    party: PartyId,
-}
-
 /// What is in the air, beyond each party's own satisfaction.
 #[derive(Default)]
 pub(in crate::world) struct Sentiment {
@@ -56,8 +49,7 @@ pub(in crate::world) struct Sentiment {
     /// Share of the money whose funders have left, as far as that is remembered.
     exit_contagion: f64,
     is_unchanged: bool,
-    /// Sorted by proposal; objections to one proposal are in the order in which they were made.
-    objectors: VecDeque<Objector>,
+    objectors: Objectors,
 }
 
 impl Sentiment {
@@ -89,26 +81,18 @@ impl Sentiment {
 
     /// A party will resent it if this is carried out.
     pub fn note_objection(&mut self, party: PartyId, proposal: ProposalId) {
-        let at = self.objections_to(proposal).end;
-        self.objectors.insert(at, Objector { proposal, party });
+        self.objectors.add(party, proposal);
     }
 
     /// Objections to a proposal were heard; nothing is left to resent.
     pub fn forget_objections(&mut self, proposal: ProposalId) {
-        self.objectors.drain(self.objections_to(proposal));
-    }
-
-    fn objections_to(&self, proposal: ProposalId) -> Range<usize> {
-        let n_before = |is_before: fn(&ProposalId, &ProposalId) -> bool| {
-            self.objectors.partition_point(|voice| is_before(&voice.proposal, &proposal))
-        };
-        n_before(ProposalId::lt)..n_before(ProposalId::le)
+        self.objectors.drain(proposal, drop);
     }
 
     /// A party has left that paid in this share of all money, 0 to 1.
     pub fn note_departure(&mut self, party: PartyId, share: f64) {
         self.exit_contagion += share;
-        self.objectors.retain(|voice| voice.party != party);
+        self.objectors.remove_party(party);
     }
 }
 
@@ -150,11 +134,10 @@ impl World<'_> {
     /// Those whose objection was overruled resent it.
     fn penalize_overruling(&mut self, proposal: ProposalId) {
         let World { sentiment, parties, .. } = self;
-        for voice in sentiment.objectors.drain(sentiment.objections_to(proposal)) {
-            let p = voice.party.idx();
-            let omega = self.scenario.groups[parties.group[p].idx()].omega;
-            parties.satisfaction[p] += omega * self.scenario.organisation.feelings.overruled.0;
-        }
+        sentiment.objectors.drain(proposal, |party| {
+            let omega = self.scenario.groups[parties.group[party.idx()].idx()].omega;
+            parties.satisfaction[party.idx()] += omega * self.scenario.organisation.feelings.overruled.0;
+        });
     }
 
     /// What a party feels now.
