@@ -20,6 +20,7 @@ reusable!(Objectors: nodes, heads, has_left);
 
 impl Objectors {
     pub fn add(&mut self, party: PartyId, proposal: ProposalId) {
+        debug_assert!(self.has_left.get(party.idx()) != Some(&true), "a member's row is never reused");
         self.heads.resize(self.heads.len().max(proposal.idx() + 1), None);
         let at = self.free.unwrap_or(self.nodes.len() as u32);
         let node = (party, self.heads[proposal.idx()].replace(at));
