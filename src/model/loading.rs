@@ -37,9 +37,30 @@ impl Scenario {
     pub fn review(path: &Path, sets: &[(String, String)]) -> Result<(Scenario, Vec<Problem>, Vec<String>), Problems> {
         let shown = path.display().to_string();
         let text = crate::input::read_toml(path).map_err(|error| load::unreadable(&shown, &error))?;
-        let (scenario, mut warnings) = load::parse(&shown, &text, path.parent(), sets, &TABLES).and_then(reject_if_too_large)?;
+        Scenario::review_text(path, &text, sets)
+    }
+
+    /// Reads a scenario like [`Scenario::load_with`], as if the file at `path` contained `text`.
+    ///
+    /// # Errors
+    /// Everything that is wrong with the text or an edit, each with its place.
+    pub fn load_text(path: &Path, text: &str, sets: &[(String, String)]) -> Result<(Scenario, Vec<Problem>), Problems> {
+        load::parse(&path.display().to_string(), text, path.parent(), sets, &TABLES).and_then(reject_if_too_large)
+    }
+
+    /// Checks a scenario like [`Scenario::review`], as if the file at `path` contained `text`.
+    ///
+    /// # Errors
+    /// Everything that is wrong with the text or an edit, each with its place.
+    pub fn review_text(
+        path: &Path,
+        text: &str,
+        sets: &[(String, String)],
+    ) -> Result<(Scenario, Vec<Problem>, Vec<String>), Problems> {
+        let shown = path.display().to_string();
+        let (scenario, mut warnings) = Scenario::load_text(path, text, sets)?;
         let untried =
-            crate::drafting::add_drafting_warnings(&scenario, &crate::scenario::edited(&shown, &text, sets)?, &mut warnings);
+            crate::drafting::add_drafting_warnings(&scenario, &crate::scenario::edited(&shown, text, sets)?, &mut warnings);
         load::sort(&mut warnings, &shown);
         Ok((scenario, warnings, untried))
     }

@@ -64,8 +64,7 @@ pub use queries::has_deadline;
 pub use resolve::rounded_down;
 pub use resource_demand::{Demand, MOST_MEMORY, MOST_RUNS, MOST_TICKS};
 pub use schema::json_schema;
-pub(crate) use set::edited;
-pub use set::{NONE, UNCHANGED};
+pub use set::{NONE, UNCHANGED, edited};
 pub(crate) use spending::approver_after;
 pub use spending::{Income, Limit, SpendingControl, TreasuryPolicy, Wallet};
 use syntax::{document, later_keys, read, retired, set, write};
@@ -75,7 +74,7 @@ pub(crate) use version_files::snapshot_text;
 pub use versions::Versions;
 
 pub use ambiguous_numbers::{doubtful, has_two_meanings, is_thousands, plainly};
-pub use document::{Document, Node, entries};
+pub use document::{Document, Node, entries, split_path};
 pub use error_messages::nearest_or_all;
 pub use file::people::{BenefitsFrom, Group, Trust};
 pub use file::token_amount::TokenAmount;

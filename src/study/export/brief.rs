@@ -10,8 +10,8 @@ use folkmoot_base::format::whole_percent;
 use folkmoot_base::text::{count, visible_lines};
 use serde::Serialize;
 
-/// The embedded fonts, by weight.
-const FONTS: [(u32, &[u8]); 2] =
+/// The embedded TrueType fonts, by weight.
+pub const FONTS: [(u32, &[u8]); 2] =
     [(400, include_bytes!("plot/font/OpenSans-Regular.ttf")), (700, include_bytes!("plot/font/OpenSans-Bold.ttf"))];
 
 /// Rule sets that a page has room for.

@@ -1,6 +1,7 @@
 //! A browsable tree of all scenario keys. It is generated from the schema, which derives from the parsed types, so a new rule,
 //! move or key appears automatically with its documentation.
 
+use super::labels;
 use crate::scenario::archetype::Archetype;
 use crate::scenario::document::{Node, entries};
 use crate::scenario::file::{Length, Rate};
@@ -13,7 +14,7 @@ use std::sync::LazyLock;
 use toml::de::DeValue;
 
 /// A whole file; its settings are the keys and tables at the top.
-pub static CATALOGUE: LazyLock<Term> = LazyLock::new(|| Term::from_schema("", "", &SCHEMA));
+pub static CATALOGUE: LazyLock<Term> = LazyLock::new(|| Term::from_schema("", "", &SCHEMA, false));
 
 /// What stands for a value in [`Term::forms`], a value that may take its place, and what else there is to know.
 pub const PLACEHOLDERS: [(&str, &str, &str); 8] = [
@@ -48,6 +49,12 @@ pub struct Term {
     pub options: Vec<Term>,
     /// Keys of its table, those that it must have first.
     pub settings: Vec<Term>,
+    /// Its name in a form, in everyday words.
+    pub label: String,
+    /// Sensible values for a slider, in ascending order, as `--set` takes them; may be empty.
+    pub stops: &'static [&'static str],
+    /// Whether people often change it, so that a form shows it first.
+    pub common: bool,
 }
 
 impl Term {
@@ -81,13 +88,17 @@ impl Term {
         self.forms.iter().any(|form| form == "DISTRIBUTION")
     }
 
-    fn from_schema(within: &str, name: &str, shape: &'static Value) -> Term {
+    fn from_schema(within: &str, name: &str, shape: &'static Value, required: bool) -> Term {
         let path = if within.is_empty() { name.to_owned() } else { format!("{within}.{name}") };
         let text = description(shape);
         let (meaning, default) = text.split_at(text.find("Default:").or(text.find("Absent:")).unwrap_or(text.len()));
         let [name, meaning, default] = [name, meaning.trim(), default].map(str::to_owned);
-        let mut term = Term { name, path: path.clone(), meaning, default, ..Term::default() };
+        let mut term = Term { name, path: path.clone(), meaning, default, required, ..Term::default() };
         term.forms = term.collect_syntax_forms(&path, shape);
+        let form = term.forms.first().map_or("", String::as_str);
+        let (label, stops, common) = labels::presentation(&path, form);
+        let is_quantity = ["TIME", "SHARE", "COUNT", "NUMBER", "RATE"].contains(&form);
+        (term.label, term.stops, term.common) = (label, stops, common.unwrap_or(required && is_quantity));
         term
     }
 
@@ -126,8 +137,8 @@ impl Term {
     fn add_option(&mut self, path: &str, way: &Way) -> Vec<String> {
         let entry = way.shape["properties"].as_object().and_then(|keys| keys.iter().next());
         let word = way.shape["const"].as_str().unwrap_or_default();
-        let mut option =
-            entry.map_or_else(|| Term::from_schema(path, word, &Value::Null), |(key, value)| Term::from_schema(path, key, value));
+        let (name, shape) = entry.map_or((word, &Value::Null), |(key, value)| (key.as_str(), value));
+        let mut option = Term::from_schema(path, name, shape, false);
         option.meaning = description(way.shape);
         option.forms = match entry {
             Some((key, _)) => option.forms.iter().map(|form| format!("{{ {key} = {form} }}")).collect(),
@@ -144,7 +155,7 @@ impl Term {
     fn add_settings(&mut self, path: &str, shape: &'static Value) -> String {
         let place = |key: &str| shape["required"].as_array().and_then(|keys| keys.iter().position(|required| required == key));
         for (key, value) in shape["properties"].as_object().into_iter().flatten() {
-            self.settings.push(Term { required: place(key).is_some(), ..Term::from_schema(path, key, value) });
+            self.settings.push(Term::from_schema(path, key, value, place(key).is_some()));
         }
         self.settings.sort_by_key(|setting| place(&setting.name).unwrap_or(usize::MAX));
         self.details = description(shape);

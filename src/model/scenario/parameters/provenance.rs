@@ -48,6 +48,13 @@ pub enum Warrant {
 /// What says how things are called and asked, and nothing of the organisation.
 const LABEL_KEYS: [&str; 5] = ["question", "title", "currency", "without", "names"];
 
+impl Term {
+    /// Returns the basis of the default of this key.
+    pub fn warrant(&'static self) -> Warrant {
+        warrant_of(&self.default).0
+    }
+}
+
 impl Stipulation {
     /// Those of one key and warrant together, in the order in which they first come.
     pub fn by_key<'p>(all: impl Iterator<Item = &'p Stipulation>) -> Vec<Vec<&'p Stipulation>> {

@@ -123,7 +123,10 @@ struct PathSegment<'p> {
     span: Range<usize>,
 }
 
-/// A text as a tree, after the given edits.
+/// Parses a text and applies `(path, value)` edits as `--set` does.
+///
+/// # Errors
+/// When the text is not TOML, or a path leads nowhere.
 pub fn edited<'t>(shown: &'t str, text: &'t str, sets: &'t [(String, String)]) -> Result<Document<'t>, Problems> {
     let mut document = Document::parse(shown, text)?;
     let mut problems = Vec::new();

@@ -126,6 +126,19 @@ impl Trials {
         unless_interrupted(runner.run(scenarios, trials, PowerDetail::ByGroup))
     }
 
+    /// Puts rule sets that were run separately with the same seed side by side, with the first `n` trials of each.
+    pub fn side_by_side(parts: &[&Trials], n: usize) -> Trials {
+        let first =
+            |sample: &Sample| Sample { metrics: sample.metrics.clone(), runs: sample.runs.iter().take(n).cloned().collect() };
+        let samples = parts.iter().flat_map(|part| &part.samples).map(first).collect();
+        Trials { samples, decisive_ids: parts.iter().flat_map(|part| part.decisive_ids.clone()).collect(), ..Trials::default() }
+    }
+
+    /// Returns the number of trials of a rule set that failed, and so have no values.
+    pub fn n_failed(&self, set: usize) -> u64 {
+        self.samples[set].n_failed()
+    }
+
     /// Returns the order of priorities by which [`Trials::choice`] decides.
     pub fn priorities(&self) -> Priorities {
         self.priorities
