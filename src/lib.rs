@@ -95,6 +95,8 @@ pub mod prelude;
 
 pub mod report;
 
+mod edit;
+
 pub mod cli;
 
 pub mod guide;

@@ -10,6 +10,7 @@ mod check;
 mod compare;
 mod completions;
 mod discover;
+mod edit;
 mod explain;
 mod key_examples;
 mod man;
@@ -23,6 +24,7 @@ mod reports;
 mod rules;
 mod run;
 mod sensitivity;
+mod serve;
 mod shipped;
 mod stress;
 mod summarize;
@@ -31,6 +33,8 @@ mod terminal;
 mod trace;
 mod validate;
 mod verify;
+#[cfg(feature = "serve")]
+mod workbench;
 
 use crate::folder::{BUILD, Build};
 use crate::report::{command_line, number_format};
@@ -45,10 +49,11 @@ use std::ffi::OsString;
 use std::path::Path;
 use std::process::ExitCode;
 use std::sync::LazyLock;
-use terminal::{failure, messages, output, progress, signals};
+use terminal::{failure, messages, output, progress, signals, supervisor};
 
 const EXAMPLES: &str = "\
 Start here:
+  folkmoot serve                                          the workbench, in a browser
   folkmoot new --list                                     scenarios and experiments to start from
   folkmoot rules                                          what a scenario can specify, rule by rule
   folkmoot new partnership                                write a scenario file of your own
@@ -103,6 +108,8 @@ macro_rules! verbs {
 
 verbs! {
     New: new,
+    Serve: serve,
+    Edit: edit,
     Rules: rules,
     Check: check,
     Explain: explain,

@@ -48,6 +48,8 @@ fn examples(page: &str) -> Vec<(String, i32)> {
 /// Runs those examples that `is_chosen` accepts, given page and command, and reports all failures.
 fn run_examples(is_chosen: fn(&str, &str) -> bool) {
     let mut failures = Vec::new();
+    // The workbench runs until it is stopped; `serve.rs` tests it.
+    let is_chosen = |page: &str, command: &str| !command.starts_with("folkmoot serve") && is_chosen(page, command);
     for page in std::iter::once(String::new()).chain(subcommands()) {
         let folder = tempfile::tempdir().expect("a folder can be made");
         for (command, expected) in examples(&page).into_iter().filter(|(command, _)| is_chosen(&page, command)) {

@@ -31,6 +31,7 @@ mod dice;
 mod discover;
 mod discovery_oracle;
 mod drafting;
+mod edit;
 mod ending;
 mod evolution;
 mod explain;
@@ -72,6 +73,8 @@ mod scenario;
 mod scenario_lists;
 mod sensitivity;
 mod series;
+#[cfg(all(unix, feature = "serve"))]
+mod serve;
 mod shipped;
 #[cfg(unix)]
 mod signals;

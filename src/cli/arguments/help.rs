@@ -5,7 +5,7 @@ use clap::Command;
 
 /// Headings, each with its commands in the order of the listing.
 const COMMAND_GROUPS: [(&str, &[&str]); 5] = [
-    ("Write a scenario", &["new", "rules", "check", "explain"]),
+    ("Write a scenario", &["serve", "new", "edit", "rules", "check", "explain"]),
     ("Run simulations", &["run", "compare", "stress", "trace", "sweep", "merge"]),
     ("Analyse", &["power", "brief", "summarize", "sensitivity", "discover", "plot", "metrics"]),
     ("Reproduce and validate", &["replay", "verify", "validate"]),

@@ -85,6 +85,8 @@ pub struct Args {
     /// Result folder
     #[arg(long, value_name = "DIR", default_value = "output/brief")]
     out: PathBuf,
+    #[command(flatten)]
+    supervisor: super::supervisor::SupervisorArgs,
     /// Print one JSON object instead of text
     #[arg(long)]
     json: bool,
@@ -105,6 +107,7 @@ const SCREENING_RUNS: u64 = 50;
 /// # Errors
 /// What is wrong with the request, a scenario, the folder or the machine.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+    args.supervisor.start();
     let priority = args.priority.as_deref().map(Priorities::parse).transpose()?.unwrap_or_default();
     let variants = variant::load_all(&args.files, &args.sets, args.seed)?;
     let browsers = browser::Browsers::from_environment()?;

@@ -5,6 +5,9 @@ mod defaults;
 mod layout;
 mod text;
 
+#[cfg(feature = "serve")]
+pub(super) use text::render_markdown;
+
 use super::command_line::Line;
 use super::scenario::{EditOptions, load};
 use super::{Failure, Output};

@@ -105,18 +105,21 @@ pub struct Args {
     force: bool,
     #[command(flatten)]
     plots: super::plot_option::PlotsArgs,
+    #[command(flatten)]
+    supervisor: super::supervisor::SupervisorArgs,
     /// Print one JSON object instead of text
     #[arg(long)]
     json: bool,
 }
 
-const CHECKPOINT_FILE: &str = "stress.partial";
+pub(super) const CHECKPOINT_FILE: &str = "stress.partial";
 
 /// Searches for attacks and mitigations, or checks the limits of `--gate`.
 ///
 /// # Errors
 /// If the arguments or the scenario are invalid, the folder cannot be written, or the search is interrupted.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+    args.supervisor.start();
     let scenario = &scenario::load(&args.scenario, &scenario::with_seed(&args.sets, args.seed))?;
     let runs = args.runs.unwrap_or(Terms::usual(scenario).runs);
     let terms = &Terms { goal: args.goal, budget: args.budget, moves: args.moves.clone(), runs, replicates: args.replicates };

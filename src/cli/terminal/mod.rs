@@ -5,6 +5,7 @@ pub(super) mod messages;
 pub(super) mod output;
 pub(super) mod progress;
 pub(super) mod signals;
+pub(super) mod supervisor;
 
 /// Reads an environment variable; an empty one counts as unset.
 #[expect(clippy::disallowed_methods, reason = "variables choose colours, threads, the shard and the browser, never a result")]

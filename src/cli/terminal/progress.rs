@@ -1,6 +1,6 @@
 //! The progress bar (terminal only: done, failed, rate and time left) and the report of failed runs.
 
-use crate::cli::{messages, result_folders};
+use crate::cli::{messages, result_folders, supervisor};
 use crate::experiment::Progress;
 use crate::report::replay;
 use crate::runs::{Status, run_id};
@@ -104,5 +104,7 @@ fn new_bar(steps: u64, template: &str, message: &'static str) -> ProgressBar {
     let terminal = std::io::stderr().is_terminal();
     let target = if terminal { ProgressDrawTarget::stderr() } else { ProgressDrawTarget::hidden() };
     let style = ProgressStyle::with_template(template).expect("the template is a constant that works");
-    ProgressBar::with_draw_target(Some(steps), target).with_style(style).with_message(message)
+    let bar = ProgressBar::with_draw_target(Some(steps), target).with_style(style).with_message(message);
+    supervisor::follow(&bar);
+    bar
 }

@@ -9,7 +9,7 @@ mod control_costs;
 mod criteria;
 mod figures;
 mod finding;
-mod numbers;
+pub(crate) mod numbers;
 mod page;
 mod power;
 mod rule_sets;
@@ -30,7 +30,7 @@ use serde::Serialize;
 use std::sync::atomic::AtomicBool;
 
 /// The longest name of a rule set that fits on the page, in characters.
-const MAX_NAME_LENGTH: usize = 36;
+pub(crate) const MAX_NAME_LENGTH: usize = 36;
 
 /// A one-page comparison of rule sets, and the results behind it.
 #[derive(Serialize)]

@@ -1,0 +1,66 @@
+//! `folkmoot edit`: changes values in a scenario file and keeps everything else.
+
+use super::scenario::{self, Edit};
+use super::{Failure, Output, messages};
+use crate::edit::{Preview, TextFile, apply};
+use crate::scenario::Scenario;
+use std::path::PathBuf;
+use std::process::ExitCode;
+
+const EXAMPLES: &str = "\
+Examples:
+  folkmoot new partnership
+  folkmoot edit partnership.toml --set people.core.count=5 --dry-run   show the change only
+  folkmoot edit partnership.toml \\
+      --set 'decisions.operational.route.review.optimistic.window=\"7 days\"'
+  folkmoot edit partnership.toml --set 'audit={ every = \"1 year\" }'    add a rule
+  folkmoot edit partnership.toml --set exit=none                       remove a rule
+
+An edit means the same as the `--set` of other commands. Comments, layout and line endings are kept,
+and so is the encoding if it can hold the new text; otherwise it becomes UTF-8. The file is replaced
+atomically, and only if the result is a valid scenario. A note points to any comment, `title` or
+`question` that still mentions an old value.
+
+With --json: {lines: [{sign, line, text}], mentions: [{line, value, message}]}
+or {error: {place, found, expected, hint}}.";
+
+/// Change values in a scenario file, keeping its comments and layout
+#[derive(clap::Args)]
+#[command(after_help = EXAMPLES)]
+pub struct Args {
+    /// The scenario file
+    scenario: PathBuf,
+    /// Write the value at a dotted path; may be repeated
+    #[arg(long = "set", required = true, value_name = "PATH=VALUE", value_parser = scenario::edit)]
+    sets: Vec<Edit>,
+    /// Show the changed lines, and leave the file as it is
+    #[arg(long)]
+    dry_run: bool,
+    /// Print one JSON object instead of text
+    #[arg(long)]
+    json: bool,
+}
+
+/// Edits the file and prints the changed lines.
+///
+/// # Errors
+/// When an edit or its result is invalid, or the file cannot be written.
+pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+    let (mut file, name) = (TextFile::read(&args.scenario)?, args.scenario.display().to_string());
+    // Errors in an edit point at the command line only this way.
+    let (_, warnings) = Scenario::load_text(&args.scenario, &file.text, &args.sets)?;
+    let text = apply(&name, &file.text, &args.sets)?;
+    Scenario::load_text(&args.scenario, &text, &[])?;
+    scenario::warn(&warnings);
+    let preview = Preview::new(&file.text, &text);
+    let status = match preview.lines.is_empty() {
+        true => format!("{name} has these values already"),
+        false if args.dry_run => format!("{name} is unchanged; omit --dry-run to write it"),
+        false => file.write(&text).map(|()| format!("wrote {name}"))?,
+    };
+    let lines = || preview.lines.iter().map(|line| format!("{:>4} {} {}\n", line.line, line.sign, line.text)).collect();
+    Output::new(args.json, lines, || &preview).print()?;
+    preview.mentions.iter().for_each(|mention| messages::say(&format!("note: {}", mention.message)));
+    messages::say(&status);
+    Ok(ExitCode::SUCCESS)
+}

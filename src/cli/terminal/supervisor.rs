@@ -1,0 +1,51 @@
+//! `--supervised`: lets another program follow a long command and cancel it, without leaving an orphan if that program dies.
+
+use crate::cli::messages;
+use crate::cli::signals::STOP;
+use indicatif::ProgressBar;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
+
+static IS_SUPERVISED: AtomicBool = AtomicBool::new(false);
+
+const REPORT_INTERVAL: Duration = Duration::from_millis(200);
+
+/// The option of commands that another program may run as a job.
+#[derive(clap::Args)]
+pub struct SupervisorArgs {
+    /// For other programs: run at low priority, print progress as {done, total} lines on standard error, and stop when
+    /// standard input closes
+    #[arg(long)]
+    supervised: bool,
+}
+
+impl SupervisorArgs {
+    /// Applies the option. Call it before starting threads, which inherit the priority.
+    pub fn start(&self) {
+        if !self.supervised {
+            return;
+        }
+        IS_SUPERVISED.store(true, Ordering::Relaxed);
+        // The call fails if the priority is already lower.
+        #[cfg(unix)]
+        let _ = rustix::process::setpriority_process(None, 10);
+        std::thread::spawn(|| {
+            let _ = std::io::copy(&mut std::io::stdin(), &mut std::io::sink());
+            STOP.store(true, Ordering::Relaxed);
+        });
+    }
+}
+
+/// Reports the position of a bar until it is finished, if the command is supervised.
+pub fn follow(bar: &ProgressBar) {
+    if !IS_SUPERVISED.load(Ordering::Relaxed) {
+        return;
+    }
+    let bar = bar.clone();
+    std::thread::spawn(move || {
+        while !bar.is_finished() {
+            messages::say(&serde_json::json!({ "done": bar.position(), "total": bar.length() }).to_string());
+            std::thread::sleep(REPORT_INTERVAL);
+        }
+    });
+}

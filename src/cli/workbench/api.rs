@@ -1,0 +1,164 @@
+//! What the page can ask for, and what is published in return.
+
+use super::board::Board;
+use super::editor::{self, Operation, Selection};
+use super::export::{self, Format};
+use super::jobs::{JobKind, Jobs};
+use super::rejection::Rejection;
+use super::results::{self, Task};
+use super::session::{Pair, Session};
+use super::worker::{Worker, lock};
+use super::{folder, start};
+use crate::scenario::{Problems, Scenario};
+use axum::http::StatusCode;
+use serde::Deserialize;
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+use std::sync::Mutex;
+
+/// The body of `POST /api/open`.
+#[derive(Deserialize)]
+#[serde(rename_all = "snake_case")]
+enum Source {
+    File(String),
+    /// A shipped scenario, which is copied into the folder.
+    Example(String),
+    Answers(BTreeMap<String, String>),
+}
+
+#[derive(Deserialize)]
+struct Save {
+    receipt: Option<String>,
+}
+
+#[derive(Deserialize)]
+struct Export {
+    format: Format,
+}
+
+#[derive(Deserialize)]
+struct NewJob {
+    kind: JobKind,
+}
+
+pub enum Reply {
+    Json(Value),
+    File(Vec<u8>),
+}
+
+#[derive(Default)]
+struct State {
+    session: Option<Session>,
+    selection: Selection,
+    /// The revision that the workers have, and the control whose stops they compute.
+    dispatched: (u64, Option<String>),
+}
+
+pub struct Workbench {
+    pub board: Board,
+    pub jobs: Jobs,
+    threads: usize,
+    state: Mutex<State>,
+    trials: Worker<Task>,
+    /// Drafting checks make pilot runs that cannot be cancelled, so they have a thread of their own.
+    checks: Worker<Pair>,
+}
+
+impl Workbench {
+    /// `program` is started for jobs.
+    pub fn new(program: PathBuf, threads: usize) -> Workbench {
+        let board = Board::default();
+        board.publish("editor", &Value::Null);
+        let (mut runner, warnings) = (results::Runner::new(board.clone(), threads), board.clone());
+        let checks = Worker::spawn(move |Pair { revision, path, sides: [_, draft] }, _| {
+            if let Ok((_, found, _)) = Scenario::review_text(&path, &draft.text, &[]) {
+                warnings.publish("warnings", &json!({ "revision": revision, "problems": editor::problems(&found, &draft.text) }));
+            }
+        });
+        let (trials, jobs) =
+            (Worker::spawn(move |task, stop| runner.run(&task, stop)), Jobs::new(board.clone(), program, threads));
+        Workbench { board, jobs, threads, state: Mutex::default(), trials, checks }
+    }
+
+    pub fn open_file(&self, path: &Path) -> Result<(), Problems> {
+        let mut state = lock(&self.state);
+        let session = Session::open(path, state.dispatched.0)?;
+        *state = State { session: Some(session), ..State::default() };
+        self.publish(&mut state);
+        Ok(())
+    }
+
+    /// Notices a change of the file on disk.
+    pub fn check_file(&self) {
+        let mut state = lock(&self.state);
+        if state.session.as_mut().is_some_and(Session::check_file) {
+            self.publish(&mut state);
+        }
+    }
+
+    /// Answers `POST /api/ACTION`.
+    pub fn post(&self, action: &str, body: &[u8]) -> Result<Reply, Rejection> {
+        match action.split('/').collect::<Vec<&str>>()[..] {
+            ["open"] => {
+                let path = match parse(body)? {
+                    Source::File(name) => folder::scenario_path(&name)?.to_owned(),
+                    Source::Example(name) => folder::create(&name, &start::example_text(&name)?)?,
+                    Source::Answers(answers) => folder::create("our-rules", &start::scenario_text(&answers)?)?,
+                };
+                self.open_file(&path)?;
+                self.change(|_, _| Ok(json!({})))
+            }
+            ["edit"] => self.change(|session, selection| parse::<Operation>(body)?.apply(session, selection).map(|()| json!({}))),
+            ["select"] => self.change(|_, selection| parse(body).map(|new| selection.update(new)).map(|()| json!({}))),
+            ["pin"] => self.change(|session, _| {
+                let draft = session.valid_pair()?.sides[1].text.clone();
+                session.change([draft.clone(), draft], None);
+                Ok(json!({}))
+            }),
+            ["save"] => self.change(|session, _| session.save(parse::<Save>(body)?.receipt.as_deref())),
+            ["story"] => results::story(&self.pair()?, &parse(body)?).map(Reply::Json),
+            ["export"] => export::download(parse::<Export>(body)?.format, &self.pair()?, self.threads).map(Reply::File),
+            ["jobs"] => self.jobs.start(parse::<NewJob>(body)?.kind, &self.pair()?).map(|id| Reply::Json(json!({ "id": id }))),
+            ["jobs", id, "cancel"] => self.jobs.cancel(id).map(|()| Reply::Json(json!({}))),
+            _ => Err(Rejection(StatusCode::NOT_FOUND, "There is no such request.".to_owned())),
+        }
+    }
+
+    fn pair(&self) -> Result<Pair, Rejection> {
+        lock(&self.state).session.as_ref().ok_or_else(no_file)?.valid_pair().cloned()
+    }
+
+    /// Changes the session, publishes the result, and adds the new revision to the answer.
+    fn change(&self, work: impl FnOnce(&mut Session, &mut Selection) -> Result<Value, Rejection>) -> Result<Reply, Rejection> {
+        let mut state = lock(&self.state);
+        let State { session, selection, .. } = &mut *state;
+        let mut answer = work(session.as_mut().ok_or_else(no_file)?, selection)?;
+        self.publish(&mut state);
+        answer["revision"] = state.dispatched.0.into();
+        Ok(Reply::Json(answer))
+    }
+
+    /// Publishes the editor, and restarts whatever work its change has made obsolete.
+    fn publish(&self, State { session, selection, dispatched }: &mut State) {
+        let Some(session) = session else { return };
+        let (view, presented) = editor::view(session, selection);
+        self.board.publish("editor", &view);
+        let (pair, now) = (session.valid_pair().ok(), (session.revision, presented.as_ref().map(|control| control.path.clone())));
+        if now != *dispatched {
+            self.trials.replace(pair.map(|pair| Task { pair: pair.clone(), presented }));
+        }
+        if now.0 != dispatched.0 {
+            self.checks.replace(pair.cloned());
+        }
+        *dispatched = now;
+    }
+}
+
+pub fn parse<'b, T: Deserialize<'b>>(body: &'b [u8]) -> Result<T, Rejection> {
+    serde_json::from_slice(body).map_err(|error| Rejection::invalid(format!("The request is malformed: {error}.")))
+}
+
+fn no_file() -> Rejection {
+    Rejection::invalid("Open a scenario first.")
+}

@@ -1,0 +1,195 @@
+//! The stress test and the brief, as child processes that work on a snapshot of the rules, one at a time.
+//!
+//! A child stops when its standard input closes (`--supervised`). That cancels it, and also ends it if the server is killed.
+
+use super::board::Board;
+use super::rejection::Rejection;
+use super::session::{Pair, Side};
+use super::worker::lock;
+use super::{editor, folder};
+use crate::edit::{apply, quoted};
+use crate::error::Error;
+use crate::folder::write_new;
+use crate::report::brief::MAX_NAME_LENGTH;
+use crate::report::command_line::{Line, with_seed};
+use crate::scenario::portable;
+use crate::stress::Terms;
+use serde_json::{Value, json};
+use std::io::{BufRead, BufReader};
+use std::path::{Path, PathBuf};
+use std::process::{Child, ChildStdin, Command, Stdio};
+use std::sync::Mutex;
+use std::thread::JoinHandle;
+
+#[derive(Clone, Copy, PartialEq, Eq, serde::Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum JobKind {
+    Stress,
+    Brief,
+}
+
+impl JobKind {
+    /// The command, which is also the topic on the board.
+    fn name(self) -> &'static str {
+        if self == JobKind::Stress { "stress" } else { "brief" }
+    }
+}
+
+/// The latest job.
+#[derive(Default)]
+struct Job {
+    id: u64,
+    stdin: Option<ChildStdin>,
+    follower: Option<JoinHandle<()>>,
+}
+
+pub struct Jobs {
+    board: Board,
+    program: PathBuf,
+    threads: usize,
+    latest: Mutex<Job>,
+}
+
+impl Jobs {
+    pub fn new(board: Board, program: PathBuf, threads: usize) -> Jobs {
+        Jobs { board, program, threads, latest: Mutex::default() }
+    }
+
+    /// Starts a job and returns its id.
+    pub fn start(&self, kind: JobKind, pair: &Pair) -> Result<u64, Rejection> {
+        let mut job = lock(&self.latest);
+        if job.follower.as_ref().is_some_and(|follower| !follower.is_finished()) {
+            return Err(Rejection::invalid("Another job is running. Wait for it, or cancel it."));
+        }
+        let out = job_folder(kind, pair)?;
+        let mut words = if kind == JobKind::Stress { stress_arguments(pair, &out) } else { brief_arguments(pair, &out) }?;
+        words.extend(["--out".to_owned(), out.display().to_string()]);
+        let mut command = Command::new(&self.program);
+        command.arg(kind.name()).args(&words).args(["--supervised", "--threads", &self.threads.to_string()]);
+        let started = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn();
+        let mut child = started.map_err(Error::io("start", &self.program))?;
+        let changes = Vec::from_iter(editor::changes(pair).into_iter().map(|change| change.text)).join("; ");
+        let status = json!({
+            "id": job.id + 1,
+            "state": "running",
+            "progress": 0,
+            "file": pair.path,
+            "fingerprint": editor::fingerprint(pair),
+            "subject": if changes.is_empty() { "The baseline rules".to_owned() } else { changes },
+            "command": Line::new(kind.name()).words(&words).0,
+            "output": "",
+            "messages": "",
+        });
+        self.board.publish(kind.name(), &status);
+        let (stdin, board) = (child.stdin.take(), self.board.clone());
+        *job =
+            Job { id: job.id + 1, stdin, follower: Some(std::thread::spawn(move || follow(child, kind, status, &board, &out))) };
+        Ok(job.id)
+    }
+
+    pub fn cancel(&self, id: &str) -> Result<(), Rejection> {
+        let mut job = lock(&self.latest);
+        let is_latest = id == job.id.to_string();
+        job.stdin.take_if(|_| is_latest).map(drop).ok_or_else(|| Rejection::invalid("That job is not running."))
+    }
+
+    pub fn stop_and_wait(&self) {
+        let Job { stdin, follower, .. } = std::mem::take(&mut *lock(&self.latest));
+        drop(stdin);
+        follower.into_iter().for_each(|follower| drop(follower.join()));
+    }
+}
+
+/// Returns the result folder of a job. Its snapshots lie beside it.
+pub fn job_folder(kind: JobKind, pair: &Pair) -> Result<PathBuf, Rejection> {
+    let path = Path::new("output/workbench").join(pair.path.file_stem().unwrap_or_default()).join(kind.name());
+    let outside = || Rejection::forbidden("The folder `output` leads out of the opened folder.");
+    folder::contains(&path.join("plots")).then_some(path).ok_or_else(outside)
+}
+
+/// Returns a text that needs no other file.
+fn snapshot(side: &Side) -> String {
+    portable(&side.text, &side.scenario.resolved)
+}
+
+fn stress_arguments(pair: &Pair, out: &Path) -> Result<Vec<String>, Rejection> {
+    let (draft, file) = (&pair.sides[1], out.with_file_name("stressed.toml"));
+    let text = snapshot(draft);
+    let is_same = folder::contains(&file) && file.is_file() && std::fs::read(&file).is_ok_and(|old| old == text.as_bytes());
+    let can_resume = is_same && out.join(crate::cli::stress::CHECKPOINT_FILE).exists();
+    write_new(&file, text.as_bytes())?;
+    let goal = if Terms::usual(&draft.scenario).check(&draft.scenario).is_ok() { "money" } else { "harm" };
+    Ok([file.display().to_string().as_str(), "--goal", goal, if can_resume { "--resume" } else { "--force" }]
+        .map(str::to_owned)
+        .to_vec())
+}
+
+fn brief_arguments(pair: &Pair, out: &Path) -> Result<Vec<String>, Rejection> {
+    if pair.is_unchanged() {
+        return Err(Rejection::invalid("A brief compares two rule sets. Change a rule first."));
+    }
+    let mut files = Vec::new();
+    for ((name, side), title) in ["baseline.toml", "draft.toml"].into_iter().zip(&pair.sides).zip(brief_titles(pair)) {
+        let (file, text) = (
+            out.with_file_name(name),
+            apply(name, &snapshot(side), &with_seed(&[("title".to_owned(), quoted(&title))], Some(side.scenario.seed)))?,
+        );
+        write_new(&file, text.as_bytes())?;
+        files.push(file.display().to_string());
+    }
+    Ok(files)
+}
+
+/// Names the rule sets by their own titles, by the one value in which they differ, or by the common title: the first that is distinct and fits.
+fn brief_titles(pair: &Pair) -> [String; 2] {
+    let by_value = match &editor::changes(pair)[..] {
+        [only] => only.values.clone().map(|values| values.map(|value| format!("{}: {value}", only.label))),
+        _ => None,
+    };
+    let fit = |[one, other]: &[String; 2]| {
+        one != other && [one, other].iter().all(|title| (1..=MAX_NAME_LENGTH).contains(&title.chars().count()))
+    };
+    let own = pair.scenarios().map(|scenario| scenario.title.clone());
+    let by_title = ["now", "proposed"].map(|when| format!("{}, {when}", own[1]));
+    let by_title = Some(by_title).filter(|_| !own[1].is_empty());
+    [own]
+        .into_iter()
+        .chain(by_value)
+        .chain(by_title)
+        .find(fit)
+        .unwrap_or_else(|| ["Current rules", "Proposed rules"].map(str::to_owned))
+}
+
+/// Publishes the progress and output of a child until it ends.
+fn follow(mut child: Child, kind: JobKind, status: Value, board: &Board, out: &Path) {
+    let status = Mutex::new(status);
+    let update = |change: &dyn Fn(&mut Value)| {
+        let mut status = lock(&status);
+        change(&mut status);
+        board.publish(kind.name(), &status);
+    };
+    let append = |key: &str, line: &str| {
+        update(&|status| status[key] = format!("{}{line}\n", status[key].as_str().unwrap_or_default()).into());
+    };
+    let (stdout, stderr) = (child.stdout.take(), child.stderr.take());
+    std::thread::scope(|scope| {
+        scope.spawn(|| lines(stdout).for_each(|line| append("output", &line)));
+        for line in lines(stderr) {
+            let progress: Value = serde_json::from_str(&line).unwrap_or_default();
+            match progress["done"].as_f64().zip(progress["total"].as_f64()) {
+                Some((done, total)) => update(&|status| status["progress"] = (done / total.max(1.0)).min(0.99).into()),
+                None => append("messages", &line),
+            }
+        }
+    });
+    let state = match child.wait().ok().and_then(|status| status.code()) {
+        Some(0) => "done",
+        Some(130) => "cancelled",
+        _ => "failed",
+    };
+    update(&|status| (status["state"], status["has_pdf"]) = (state.into(), out.join("brief.pdf").is_file().into()));
+}
+
+fn lines(pipe: Option<impl std::io::Read>) -> impl Iterator<Item = String> {
+    pipe.into_iter().flat_map(|pipe| BufReader::new(pipe).lines().map_while(Result::ok))
+}

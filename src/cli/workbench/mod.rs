@@ -1,0 +1,80 @@
+//! The workbench: a local web page on which people edit a scenario and watch the results change.
+//!
+//! ```text
+//!   page --POST--> http --> api --> session (texts, undo, save) --> editor (diagram, controls) --+
+//!                             \--> results (trials, on a thread) ---------------------------------+--> board --stream--> page
+//!                              \-> jobs (child processes) ----------------------------------------+
+//! ```
+//!
+//! The text of the draft is the only state of the rules. Every number and sentence is computed here; `web/` only lays them out.
+
+mod api;
+mod board;
+mod editor;
+mod export;
+mod folder;
+mod http;
+mod jobs;
+mod rejection;
+mod results;
+mod session;
+mod start;
+mod worker;
+
+use super::run_options::{STOP, install_handlers};
+use super::{Failure, messages};
+use crate::error::Error;
+use api::Workbench;
+use std::net::{Ipv4Addr, TcpListener};
+use std::path::Path;
+use std::process::{Command, Stdio};
+use std::sync::Arc;
+use std::sync::atomic::Ordering;
+use std::time::Duration;
+
+/// How often the open file and the stop signal are checked.
+const POLL_INTERVAL: Duration = Duration::from_millis(250);
+
+/// Serves a file or a folder until a signal stops the program. Port 0 stands for any free one.
+///
+/// # Errors
+/// When the path cannot be opened or the port is in use.
+pub fn run(path: &Path, port: u16, opens_browser: bool, threads: usize) -> Result<(), Failure> {
+    let program = std::env::current_exe().map_err(Error::io("find", Path::new("folkmoot")))?;
+    let file = folder::enter(path)?;
+    let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, port)).map_err(|error| {
+        Failure::wrong("--port", &format!("{port} ({error})"), "a free port", "choose another, or omit --port to use any")
+    })?;
+    install_handlers();
+    let workbench = Arc::new(Workbench::new(program, threads));
+    if let Some(file) = file {
+        workbench.open_file(&file)?;
+    }
+    let link = http::start(listener, workbench.clone()).map_err(Error::io("start the server in", path))?;
+    messages::print(&format!("{link}\n"))?;
+    if opens_browser {
+        open_in_browser(&link);
+    }
+    messages::say("The workbench is running. If no browser shows it, open the link above. Press Ctrl-C to stop.");
+    while !STOP.load(Ordering::Relaxed) {
+        std::thread::sleep(POLL_INTERVAL);
+        workbench.check_file();
+    }
+    workbench.jobs.stop_and_wait();
+    Ok(())
+}
+
+/// Starts the system's opener. If there is none, the user still has the link.
+fn open_in_browser(link: &str) {
+    let (program, options): (_, &[&str]) = match std::env::consts::OS {
+        "macos" => ("open", &[]),
+        "windows" => ("rundll32", &["url.dll,FileProtocolHandler"]),
+        _ => ("xdg-open", &[]),
+    };
+    let mut command = Command::new(program);
+    command.args(options).arg(link).stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null());
+    // Ctrl-C must not close a browser that the opener has started.
+    #[cfg(unix)]
+    std::os::unix::process::CommandExt::process_group(&mut command, 0);
+    std::thread::spawn(move || command.status());
+}

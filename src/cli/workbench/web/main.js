@@ -1,0 +1,89 @@
+// Connects to the server, and chooses the view.
+
+/** @import { Editor } from './types' */
+import { Refusal, listen, logIn } from './api.js'
+import { dialogView } from './dialogs.js'
+import { h, link, update } from './dom.js'
+import { editorView } from './editor.js'
+import { KEYS, presentView } from './present.js'
+import { resultsView } from './results.js'
+import { showStart, startView } from './start.js'
+import { change, fileState, onChange, send, state } from './store.js'
+import { conflictView, footerView, headerView, logo } from './toolbar.js'
+
+function page() {
+  const { editor } = state.topics
+  const plainHeader = h('header', {}, h('span.logo', {}, logo()), h('span.spacer'), h('small', {}, 'Runs on this computer. Nothing is sent anywhere.'))
+  if (state.disconnected) return [plainHeader, h('main.start', {}, h('h1', {}, 'Not connected'), h('p.lead', {}, state.disconnected))]
+  if (state.isAtStart || !editor) return [plainHeader, state.isAtStart && startView()]
+  if (state.isPresenting) return [presentView(editor)]
+  const bench = h('main.bench', { key: editor.file }, conflictView(editor), editorView(editor), resultsView(editor))
+  return [headerView(editor), bench, footerView(editor)]
+}
+
+onChange(() => {
+  const { dialog, notice, topics: { editor } } = state
+  document.title = editor && !state.isAtStart ? `${editor.title ?? editor.file} \u00b7 Folkmoot` : 'Folkmoot'
+  const focused = document.activeElement
+  const around = ['.control', '.editor', '.results', 'header'].map((selector) => focused?.closest(selector))
+  update(document.body, [
+    h('div.page', {}, page()),
+    h('aside', { 'aria-live': 'polite', 'aria-label': 'Messages' },
+      notice && !dialog && h('p.notice', {}, notice, link('Dismiss', () => change({ notice: '' })))),
+    dialog && editor && !state.disconnected && dialogView(dialog, editor),
+  ])
+  if (focused?.isConnected) return
+  // A link that has done its work disappears, and keyboard users should not have to start again from the top.
+  const area = around.find((element) => element?.isConnected)
+  const next = area?.querySelector('.open .summary') ?? area?.querySelector('input, select, button')
+  if (next instanceof HTMLElement && document.activeElement === document.body) next.focus({ preventScroll: true })
+})
+
+/** The field in which the user has typed without confirming; Ctrl-Z there undoes the typing. @type {EventTarget | null} */
+let unconfirmed = null
+addEventListener('input', (event) => (unconfirmed = event.target))
+addEventListener('change', () => (unconfirmed = null))
+
+addEventListener('keydown', (event) => {
+  const hasModifier = event.ctrlKey || event.metaKey
+  const isTyping = event.target instanceof Element && (event.target === unconfirmed || event.target.matches('textarea'))
+  const undo = hasModifier && event.key === 'z' && !isTyping && !state.isAtStart && !state.dialog && (() => send('edit', { op: 'undo' }))
+  const action = undo || (state.isPresenting && !hasModifier && !event.altKey && KEYS[event.key.toLowerCase()])
+  if (!action) return
+  event.preventDefault()
+  action()
+})
+
+// A new link pasted into this tab differs only in its fragment.
+addEventListener('hashchange', () => location.reload())
+
+/**
+ * @param {string} topic
+ * @param {unknown} data
+ */
+function receive(topic, data) {
+  if (topic === 'editor') {
+    const editor = /** @type {Editor | null} */ (data)
+    if (!editor) showStart()
+    // The page was reloaded during a presentation.
+    if (!state.topics.editor && editor?.rules?.presented) change({ isPresenting: true })
+    if (editor?.file !== state.topics.editor?.file) change({ ...fileState(), tab: tabOf(editor) })
+  }
+  change({ topics: { ...state.topics, [topic]: data } })
+}
+
+/**
+ * Returns the tab of the section that the server has open.
+ * @param {Editor | null} editor
+ */
+function tabOf(editor) {
+  if (!editor?.rules) return 'File'
+  if (editor.rules.section.path.startsWith('decisions.')) return 'Rules'
+  return editor.rules.section.scope === 'assumptions' ? 'Assumptions' : 'People and money'
+}
+
+const STOPPED = 'The workbench has been stopped. Start it again with \u2018folkmoot serve\u2019.'
+logIn().then(() => listen(receive)).then(
+  () => change({ disconnected: STOPPED }),
+  (error) => change({ disconnected: error instanceof Refusal ? error.message : STOPPED }),
+)

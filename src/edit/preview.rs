@@ -1,0 +1,93 @@
+//! What a user should see before a file is replaced: the changed lines, and any text that still mentions an old value.
+
+use super::tree::{Tree, differences};
+use serde::Serialize;
+use similar::{ChangeTag, TextDiff};
+
+/// The difference between two texts of a scenario.
+#[derive(Serialize)]
+pub struct Preview {
+    /// Removed lines with their old numbers, and added lines with their new ones.
+    pub lines: Vec<Line>,
+    /// Comments, and the keys `title` and `question`, that mention a value which has been replaced.
+    pub mentions: Vec<Mention>,
+}
+
+#[derive(Serialize)]
+pub struct Line {
+    /// `-` or `+`.
+    pub sign: char,
+    /// From 1.
+    pub line: usize,
+    pub text: String,
+}
+
+#[derive(Serialize)]
+pub struct Mention {
+    /// In the new text, from 1.
+    pub line: usize,
+    pub value: String,
+    /// A sentence about it.
+    pub message: String,
+}
+
+impl Preview {
+    pub fn new(old: &str, new: &str) -> Preview {
+        let line = |change: similar::Change<&str>| {
+            let sign = if change.tag() == ChangeTag::Delete { '-' } else { '+' };
+            let (index, text) = (change.old_index().or(change.new_index())?, change.value().trim_end_matches(['\r', '\n']));
+            (change.tag() != ChangeTag::Equal).then(|| Line { sign, line: index + 1, text: text.to_owned() })
+        };
+        let lines: Vec<Line> = TextDiff::from_lines(old, new).iter_all_changes().filter_map(line).collect();
+        let trees = Tree::parse("", old).ok().zip(Tree::parse("", new).ok());
+        let replaced = trees.iter().flat_map(|(old, new)| differences(old, new)).filter_map(|difference| difference.old);
+        let mut values: Vec<&str> =
+            replaced.map(Tree::plain).filter(|value| value.starts_with(|c: char| c.is_ascii_digit())).collect();
+        values.sort_unstable();
+        values.dedup();
+        let mut mentions = Vec::new();
+        for (number, text) in (1..).zip(new.lines()) {
+            let Some((subject, prose)) = prose(text) else { continue };
+            // A short number is too common to mean the old value anywhere but beside it.
+            let is_changed = lines.iter().any(|line| line.sign == '+' && line.line == number);
+            for value in values.iter().filter(|value| (is_changed || value.len() > 2) && has_value(prose, value)) {
+                let message = format!("{subject} in line {number} still mentions {value}");
+                mentions.push(Mention { line: number, value: (*value).to_owned(), message });
+            }
+        }
+        Preview { lines, mentions }
+    }
+}
+
+/// Returns the part of a line that is written for people, and what it is called.
+fn prose(line: &str) -> Option<(&'static str, &str)> {
+    match line.split_once('=').map(|(key, _)| key.trim()) {
+        Some("title") => Some(("the title", line)),
+        Some("question") => Some(("the question", line)),
+        _ => line.split_once('#').map(|(_, comment)| ("the comment", comment)),
+    }
+}
+
+/// Returns whether a text has the value as a whole, with or without separators of thousands and a space before `%`.
+fn has_value(text: &str, value: &str) -> bool {
+    let words = folkmoot_base::format::words(text).into_iter().map(|word| word.replace([' ', '_', ','], ""));
+    let text = words.collect::<Vec<String>>().join(" ");
+    let is_whole = |(at, _): (usize, &str)| {
+        !text[..at].ends_with(|c: char| c.is_alphanumeric() || c == '.')
+            && !text[at + value.len()..].starts_with(char::is_alphanumeric)
+    };
+    text.match_indices(value).any(is_whole)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_old_value_is_found_where_people_would_mean_it() {
+        let old = "question = 'Is €10 000 or 40 % much?'\n# 110000, 2 and 10,000\na = 10_000\nb = '40%'\nc = 2 # 2 is enough\n";
+        let new = old.replace("= 10_000", "= 1").replace("'40%'", "'1%'").replace("= 2", "= 3");
+        let found: Vec<_> = Preview::new(old, &new).mentions.into_iter().map(|it| format!("{} {}", it.line, it.value)).collect();
+        assert_eq!(found, ["1 10000", "1 40%", "2 10000", "5 2"]);
+    }
+}

@@ -1,0 +1,71 @@
+// Visits every view of the workbench in light and dark at two sizes, and checks each with axe-core.
+// If FOLKMOOT_PICTURES names a folder, a screenshot of each is left there.
+import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import { after, test } from 'node:test'
+import { WINDOW, launchBrowser, openWorkbench } from './harness.mjs'
+
+const browser = await launchBrowser()
+after(() => browser.close())
+
+const LOOKS = [[1440, 900, 'light'], [1440, 900, 'dark'], [1280, 720, 'light'], [1280, 720, 'dark']]
+
+async function inspect(bench, view) {
+  for (const [width, height, colorScheme] of LOOKS) {
+    await bench.page.setViewportSize({ width, height })
+    await bench.page.emulateMedia({ colorScheme })
+    if (process.env.FOLKMOOT_PICTURES) await bench.page.screenshot({ path: `${process.env.FOLKMOOT_PICTURES}/${view}-${width}-${colorScheme}.png` })
+    bench.faults.push(...(await bench.violations()).map((violation) => `${view}, ${width}, ${colorScheme}: ${violation}`))
+  }
+}
+
+async function inspectDialog(bench, opener, view) {
+  await bench.click(opener)
+  await bench.page.waitForSelector('dialog[open]')
+  await inspect(bench, view)
+  await bench.click('Close')
+}
+
+test('the views of a comparison are accessible', async (context) => {
+  const bench = await openWorkbench(browser)
+  const { page } = bench
+  context.after(bench.close)
+  await bench.type(WINDOW, '7')
+  await page.waitForSelector('.robustness b')
+  await page.locator('h1').click()
+  await inspect(bench, 'rules')
+  for (const [opener, view] of [['Save', 'save'], ['Export', 'export'], ['Add a step', 'steps'], ['Read day by day', 'trace']]) {
+    await inspectDialog(bench, opener, view)
+  }
+  await bench.click('Present')
+  await page.waitForSelector('.columns[data-runs="1000"]')
+  await inspect(bench, 'present')
+  await page.keyboard.press('Escape')
+  await bench.click('All settings')
+  await bench.type(WINDOW, 'soon')
+  await page.waitForSelector('.control .error')
+  await inspect(bench, 'error')
+  await bench.type(WINDOW, '1')
+  await bench.results(1000)
+  for (const [tab, shown] of [['People and money', '[data-path$=pledge]'], ['Assumptions', '[data-path^=adversary]'], ['File', 'textarea']]) {
+    await bench.click(tab)
+    await page.waitForSelector(shown)
+    await inspect(bench, tab.split(' ')[0].toLowerCase())
+  }
+  await bench.click('Stress test')
+  await inspectDialog(bench, 'Show', 'job')
+  await bench.click('Folkmoot')
+  await page.waitForSelector('.entry')
+  await inspect(bench, 'start')
+  assert.deepEqual(bench.faults, [])
+})
+
+test('a scenario with phases has an accessible timeline', async (context) => {
+  const bench = await openWorkbench(browser, readFileSync('scenarios/partnership_lifecycle.toml', 'utf8'))
+  context.after(bench.close)
+  await bench.results(1000)
+  assert.match(await bench.page.locator('.timeline').innerText(), /Draft: day \d+, in .*\sof runs/)
+  await bench.page.locator('.timeline').scrollIntoViewIfNeeded()
+  await inspect(bench, 'timeline')
+  assert.deepEqual(bench.faults, [])
+})

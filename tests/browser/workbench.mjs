@@ -1,0 +1,243 @@
+// The workbench as people use it: node --test tests/browser/workbench.mjs. Its speed is measured by benches/workbench.mjs.
+import assert from 'node:assert/strict'
+import { once } from 'node:events'
+import { existsSync, readFileSync, readdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { after, test } from 'node:test'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { PARTNERSHIP, WINDOW, launchBrowser, openWorkbench } from './harness.mjs'
+
+const browser = await launchBrowser()
+after(() => browser.close())
+
+/** A task starts with this scenario, and must cause no script error and no request to another origin. */
+function task(name, text, steps) {
+  test(name, async (context) => {
+    const bench = await openWorkbench(browser, text)
+    context.after(bench.close)
+    await steps(bench, bench.page)
+    assert.deepEqual(bench.faults, [])
+  })
+}
+
+async function draftText({ page, click }) {
+  await click('File')
+  const text = await page.locator('textarea').inputValue()
+  await click('Rules')
+  return text
+}
+
+async function downloaded({ page }, button) {
+  const [download] = await Promise.all([page.waitForEvent('download'), page.locator('dialog').getByRole('button', { name: button }).click()])
+  return readFileSync(await download.path(), 'utf8')
+}
+
+task('start: six answers give a valid scenario and its results', null, async (bench, page) => {
+  await page.getByLabel('Number of teams').fill('many')
+  await bench.click('Show what happens')
+  assert.match(await page.locator('.notice').innerText(), /Number of teams: expected a whole number/)
+  await page.getByLabel('Number of teams').fill('2')
+  await page.getByLabel('They vote online').check()
+  await bench.click('Show what happens')
+  await bench.results()
+  assert.match(await page.locator('.route').innerText(), /vote for 7 days/)
+  assert.match(await bench.row('delivered_value_per_month').innerText(), /100/)
+  assert.match(bench.shell('folkmoot check our-rules.toml'), /is valid: .* 2 cells/)
+})
+
+task('a week: the page shows the numbers of the command in its footer', PARTNERSHIP, async (bench, page) => {
+  await bench.type(WINDOW, '7 days')
+  await bench.results(1000)
+  assert.match(await page.locator('h1').innerText(), /^The draft (loses €[\d\s]+ less to theft|delivers [\d.]+\s% more value)$/)
+  const { metrics } = JSON.parse(bench.shell(`${await page.locator('footer code').innerText()} --json`)).pairs[0]
+  const numbers = async (row) => (await bench.row(row).innerText()).match(/\d[\d\s.]*\d/g).map((digits) => Number(digits.replace(/\s/g, '')))
+  for (const [row, id, step] of [['money_lost', 'money_diverted', 1000], ['delay_p90_days', 'delay_p90_days', 0.1]]) {
+    const { a, b, difference, low, high } = metrics[id]
+    const expected = [a, b, Math.abs(difference), ...[low, high].map(Math.abs).sort((one, other) => one - other)]
+    const shown = await numbers(row)
+    assert.ok(expected.every((value, at) => Math.abs(shown[at] - value) <= step / 2), `${shown} against ${expected}`)
+  }
+  await bench.click('Export')
+  const lost = (await downloaded(bench, 'Trials')).split('\n').filter((line) => line.startsWith('draft,')).map((line) => Number(line.split(',')[2]))
+  assert.ok(Math.abs(lost.reduce((sum, value) => sum + value) / 1000 - metrics.money_diverted.b) < 1e-6)
+  assert.match(await downloaded(bench, 'Rules'), /^# Decision rules[^]*7 days/)
+})
+
+task('drag and undo: no stale results, and a pinned baseline', PARTNERSHIP, async (bench, page) => {
+  await bench.results(1000)
+  await page.evaluate((path) => {
+    globalThis.seen = []
+    const look = () => {
+      const head = document.querySelector('.frame:not(.stale) thead th:nth-child(3)')?.textContent
+      const stop = document.querySelector(`[data-path="${path}"] [type=range]`)?.getAttribute('aria-valuetext')
+      if (head && stop) globalThis.seen.push([stop, head, Number(document.querySelector('.frame').dataset.revision)])
+    }
+    new MutationObserver(look).observe(document.body, { subtree: true, attributes: true })
+  }, WINDOW)
+  const { x, y, width } = await bench.control(WINDOW).locator('[type=range]').boundingBox()
+  await page.mouse.move(x + 10, y + 10)
+  await page.mouse.down()
+  for (let stop = 1; stop <= 6; stop++) await Promise.all([page.mouse.move(x + 10 + ((width - 20) * stop) / 6, y + 10), sleep(140)])
+  await page.mouse.up()
+  await bench.results(1000)
+  const seen = await page.evaluate(() => globalThis.seen)
+  assert.equal(seen.at(-1)[0], '14 days')
+  assert.ok(seen.every(([stop, head], at) => (stop === '3 days' ? !head.includes(':') : head.includes(stop)) && seen[at][2] >= (seen[at - 1]?.[2] ?? 0)))
+  while (await page.getByRole('button', { name: 'Undo' }).count()) await bench.click('Undo').then(() => bench.results(1000))
+  assert.deepEqual([...new Set(await page.locator('tbody .last').allInnerTexts())].map((text) => text.trim()), ['no difference'])
+  assert.equal(await draftText(bench), PARTNERSHIP)
+  await bench.type(WINDOW, '7')
+  await bench.click('pin as baseline')
+  await bench.type(WINDOW, '14')
+  await bench.results()
+  assert.match(await page.locator('.differences thead').innerText(), /Baseline: 7 days[^]*Draft: 14 days/)
+})
+
+task('save: one changed line, and a question if the file has changed', PARTNERSHIP, async (bench, page) => {
+  await bench.type(WINDOW, '7')
+  await bench.click('Save')
+  assert.match(await page.locator('dialog ins').innerText(), /window {5}= "7 days" +# SuperBenefit's/)
+  assert.match(await page.locator('dialog').innerText(), /the question in line \d+ still mentions 72 hours/)
+  await bench.click('Save the file')
+  await page.getByText('Saved.').waitFor()
+  const saved = PARTNERSHIP.replace('"72 hours"', '"7 days"')
+  assert.equal(readFileSync(bench.file, 'utf8'), saved)
+  const theirs = saved.replace('Partners can object', 'Their title')
+  writeFileSync(bench.file, theirs)
+  await page.locator('header').getByText('Their title').waitFor()
+  await bench.type(WINDOW, '10')
+  await bench.click('Save')
+  await page.locator('dialog ins').waitFor()
+  writeFileSync(bench.file, `${theirs}# a late change\n`)
+  await bench.click('Save the file')
+  await page.locator('dialog').getByText('The file has changed on disk').waitFor()
+  assert.equal(readFileSync(bench.file, 'utf8'), `${theirs}# a late change\n`)
+  await bench.click('Overwrite the file')
+  await page.getByText('Saved.').waitFor()
+  assert.equal(readFileSync(bench.file, 'utf8'), theirs.replace('"7 days"   ', '"10 days"   '))
+})
+
+task('mistakes: each is shown at its place and can be undone', PARTNERSHIP, async (bench, page) => {
+  const seats = WINDOW.replace('window', 'objections.seats')
+  for (const [path, value, kind, message] of [[WINDOW, '1', 'warning', /too few/], [seats, '9', 'warning', /never block/], [WINDOW, 'soon', 'error', /soon/]]) {
+    await bench.type(path, value)
+    assert.match(await bench.control(path).locator(`.${kind}`).innerText(), message)
+    assert.equal(await page.getByRole('button', { name: 'Save' }).isDisabled(), kind === 'error')
+    await bench.click('Undo')
+    await bench.results()
+  }
+  for (const operation of ['Remove this step', 'Move up']) {
+    await page.getByRole('button', { name: '3. Review' }).click()
+    await bench.click(operation)
+    await page.getByRole('button', { name: '3. Review' }).waitFor({ state: 'detached' })
+    await bench.results()
+    await bench.click('Undo')
+    await page.getByRole('button', { name: '3. Review' }).waitFor()
+    assert.equal(await draftText(bench), PARTNERSHIP)
+  }
+  await bench.click('File')
+  await page.locator('textarea').fill(PARTNERSHIP.replace('seed         = 7', 'seed = = 7'))
+  assert.match(await page.locator('.problems').innerText(), /Error in line 16/)
+})
+
+task('every example opens, and every kind of step can be added', PARTNERSHIP, async (bench, page) => {
+  await bench.click('Add a step')
+  const steps = await page.locator('.option b').allInnerTexts()
+  await bench.click('Close')
+  for (const step of steps) {
+    await bench.click('Add a step')
+    await page.locator('.option', { has: page.getByText(step, { exact: true }) }).click()
+    // A dispute needs a bond, which nobody in this scenario can pay.
+    const result = step === 'Dispute' ? page.getByText('to stake') : page.locator('.card.open', { hasText: '5. ' })
+    await result.waitFor()
+    await bench.click(step === 'Dispute' ? 'Dismiss' : 'Undo')
+    await result.waitFor({ state: 'detached' })
+  }
+  const examples = page.locator('details .entry button')
+  await bench.click('Folkmoot')
+  await examples.first().waitFor({ state: 'attached' })
+  const count = await examples.count()
+  assert.ok(steps.length > 8 && count > 100)
+  for (let at = 0; at < count; at++) {
+    await examples.nth(at).dispatchEvent('click')
+    await page.locator('.route .card.open').waitFor()
+    assert.equal(await page.locator('.problem.error').count(), 0, await page.title())
+    await page.locator('button.logo').dispatchEvent('click')
+  }
+})
+
+task('story: one request is told as `trace` tells it', PARTNERSHIP, async (bench, page) => {
+  await bench.type(WINDOW, '7')
+  await bench.results(1000)
+  assert.match(await page.locator('.story').innerText(), /would be stolen[^]*Baseline: Paid after[^]*Draft: Rejected after/)
+  for (const [label, value] of [['Request', 'adversary-2'], ['Run', '1']]) {
+    await page.locator('.story').getByLabel(label).fill(value)
+    await page.keyboard.press('Enter')
+  }
+  await page.waitForSelector('.story[data-subject="1 adversary-2"]')
+  await bench.click('Read day by day')
+  await page.locator('dialog').getByText('Request adversary-2 in run 1').waitFor()
+  const trace = (edit) => bench.shell(`folkmoot trace partnership.toml --replicate 1 --proposal adversary-2 ${edit}`)
+  assert.deepEqual(await page.locator('dialog pre').allTextContents(), [trace(''), trace(`--set '${WINDOW}="7 days"'`)])
+})
+
+task('jobs: a stress test survives a reload and is cancelled; the brief is that of the command', PARTNERSHIP, async (bench, page) => {
+  await bench.click('Stress test')
+  await page.waitForFunction(() => document.querySelector('.job progress')?.value > 0)
+  await bench.type(WINDOW, '7')
+  await bench.results(1000)
+  await page.reload()
+  assert.equal(bench.jobs().length, 1)
+  await bench.click('Cancel')
+  await page.waitForSelector('.job[data-state=cancelled]')
+  assert.deepEqual(bench.jobs(), [])
+  await bench.click('People and money')
+  await page.getByRole('button', { name: 'Title and time' }).click()
+  await bench.type('horizon', '180')
+  await bench.results()
+  await bench.click('Make the brief')
+  await page.waitForSelector('.job[data-state=done]', { timeout: 900_000 })
+  await bench.click('Show')
+  const html = await downloaded(bench, 'Download HTML')
+  bench.shell(`FOLKMOOT_BROWSER=none ${(await page.locator('dialog code').innerText()).replace(/--out .*/, '--out again')}`)
+  assert.ok(html.includes('Time to object: 7 days') && html === readFileSync(join(bench.folder, 'again/brief.html'), 'utf8'))
+  assert.match((await page.locator('dialog').innerText()), /Download PDF/)
+})
+
+task('jobs: none outlives a killed server', PARTNERSHIP, async (bench, page) => {
+  await bench.click('Stress test')
+  await page.waitForSelector('.job progress')
+  const [job] = bench.jobs()
+  await page.goto('about:blank')
+  bench.server.kill('SIGKILL')
+  await once(bench.server, 'exit')
+  const isAlive = () => existsSync(`/proc/${job}`) && bench.shell(`grep -s State /proc/${job}/status || echo Z`).match(/Z/) === null
+  for (let wait = 0; wait < 600 && isAlive(); wait++) await sleep(100)
+  assert.ok(job && !isAlive())
+})
+
+const MARKUP = '<script>alert(1)</script>'
+
+task('present: by keyboard alone, on one screen, with titles as text', PARTNERSHIP.replace('Partners can object', MARKUP), async (bench, page) => {
+  await bench.results()
+  assert.equal(await page.locator('header .title').innerText(), MARKUP)
+  while (await page.evaluate(() => document.activeElement.id !== 'present')) await page.keyboard.press('Tab')
+  await page.keyboard.press('Enter')
+  await page.waitForSelector('.lever input:focus')
+  for (const key of ['h', 'ArrowRight', 'ArrowRight']) await page.keyboard.press(key)
+  await bench.results(1000)
+  assert.doesNotMatch(await page.locator('.present').innerText(), /less|more|longer/)
+  await page.keyboard.press('h')
+  await page.waitForSelector('.columns[data-runs="1000"]')
+  assert.match(await page.locator('.headline').innerText(), /7 days instead of 3 days[^]*The price: it makes the long wait/)
+  const sizes = () => [...document.querySelectorAll('.present *')].map((element) => parseFloat(getComputedStyle(element).fontSize))
+  assert.ok(Math.min(...(await page.evaluate(sizes))) >= 20)
+  await page.setViewportSize({ width: 1280, height: 720 })
+  assert.deepEqual(await page.evaluate(() => [document.documentElement.scrollWidth, document.documentElement.scrollHeight]), [1280, 720])
+  assert.deepEqual(await bench.violations(), [])
+  await page.keyboard.press('b')
+  assert.ok(await page.locator('.side0').first().isHidden())
+  await page.keyboard.press('Escape')
+  await page.waitForSelector('#present:focus')
+  assert.deepEqual(readdirSync(bench.folder), ['partnership.toml'])
+})
