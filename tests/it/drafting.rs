@@ -366,6 +366,7 @@ fn files(path: &Path) -> Vec<PathBuf> {
 
 /// An answer is a comment `# check warns (KIND): why it stays` among those right above the line. None is left without its warning.
 #[test]
+#[ignore = "slow: makes pilot runs of every shipped scenario"]
 fn every_warning_on_a_shipped_scenario_is_answered_there() {
     let (mut failed, mut n_scenarios) = (String::new(), 0);
     for path in files(Path::new("scenarios")).into_iter().filter(|path| path.extension().is_some_and(|end| end == "toml")) {

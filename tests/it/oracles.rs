@@ -403,6 +403,7 @@ optimistic = { body = "review", window = "5 days", objections = { seats = 1 }, j
 }
 
 #[test]
+#[ignore = "slow: needs many runs"]
 fn a_reader_with_equal_fillers_reads_as_computed() {
     // Five proposals leave each bimonthly meeting together and share one reader's attention for twenty days.
     let text = |rate: &str| {

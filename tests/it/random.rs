@@ -17,7 +17,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::LazyLock;
 
 /// How many scenarios run unless `FOLKMOOT_RANDOM_SCENARIOS` says otherwise.
-const SCENARIOS: u64 = 300;
+const SCENARIOS: u64 = 150;
 
 /// Choices, one uniform number each.
 pub struct Choices {

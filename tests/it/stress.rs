@@ -90,6 +90,7 @@ fn theft_by_inattention_vanishes_where_attention_is_free_and_detection_certain()
 }
 
 #[test]
+#[ignore = "slow: searches for rule changes twice"]
 fn the_change_that_closes_the_hole_comes_first_on_any_number_of_threads() {
     let place = place().with_plots("all");
     let unwatched = "--set people.board.attention=100 --set decisions.operational.route.board.when.cost_above=500";

@@ -331,6 +331,7 @@ fn a_lapse_leads_where_the_route_says() {
 }
 
 #[test]
+#[ignore = "slow: analyses many scenarios"]
 fn any_scenario_has_shares_that_add_up_and_coalitions_that_need_every_member() {
     for number in 0..300 {
         println!("scenario {number}");

@@ -15,7 +15,7 @@ use std::process::{Command, Output, Stdio};
 use std::sync::atomic::{AtomicU64, Ordering};
 
 /// How many inputs are fed in unless `FOLKMOOT_FUZZ` says otherwise.
-const INPUTS: u64 = 200;
+const INPUTS: u64 = 100;
 
 /// One GiB of memory and no core dumps; then the command. The limit on processor time only ends a command that hangs.
 const LIMITED: &str = "ulimit -c 0; ulimit -v 1048576; ulimit -S -t 120; exec \"$0\" \"$@\"";

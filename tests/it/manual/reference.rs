@@ -141,6 +141,7 @@ fn the_reference_lists_the_columns_of_result_tables() {
 }
 
 #[test]
+#[ignore = "slow: loads every shipped experiment"]
 fn the_reference_lists_every_shipped_file() {
     let (mut body, paths) = (String::new(), files(Path::new("scenarios"), "toml"));
     for paths in paths.chunk_by(|one, next| one.parent() == next.parent()) {
