@@ -19,14 +19,14 @@ struct Server {
 impl Server {
     fn start() -> Server {
         let place = Place::new();
-        fs::create_dir(place.path("opened")).unwrap();
-        fs::copy(place.path("small.toml"), place.path("opened/small.toml")).unwrap();
-        fs::write(place.path("members.csv"), "name\nA\n").unwrap();
+        fs::create_dir(place.path("opened")).expect("the folder can be made");
+        fs::copy(place.path("small.toml"), place.path("opened/small.toml")).expect("the file can be copied");
+        fs::write(place.path("members.csv"), "name\nA\n").expect("the file can be written");
         let (mut child, mut link) = (place.spawn(&["serve", "opened/small.toml", "--no-open"]), String::new());
-        BufReader::new(child.stdout.as_mut().unwrap()).read_line(&mut link).unwrap();
-        let (host, code) = link.trim().trim_start_matches("http://").split_once("/#").unwrap();
+        BufReader::new(child.stdout.as_mut().expect("it is a pipe")).read_line(&mut link).expect("the server prints a link");
+        let (host, code) = link.trim().trim_start_matches("http://").split_once("/#").expect("the link has a code");
         let mut server = Server { place, child, host: host.to_owned(), code: code.to_owned(), token: String::new() };
-        server.token = server.post("session", &json!({ "code": code })).1["token"].as_str().unwrap().to_owned();
+        server.token = server.post("session", &json!({ "code": code })).1["token"].as_str().expect("the code is new").to_owned();
         server
     }
 
@@ -39,7 +39,7 @@ impl Server {
     }
 
     fn connect(&self, request: &str) -> TcpStream {
-        let mut stream = TcpStream::connect(&self.host).unwrap();
+        let mut stream = TcpStream::connect(&self.host).expect("the server listens");
         // The server may answer before it has read everything.
         let _ = stream.write_all(request.as_bytes());
         stream
@@ -58,14 +58,18 @@ impl Server {
 
     fn post(&self, action: &str, body: &Value) -> (u16, Value) {
         let response = self.send(&self.request(action, body));
-        (status(&response), serde_json::from_str(response.split_once("\r\n\r\n").unwrap().1).unwrap_or_default())
+        (
+            status(&response),
+            serde_json::from_str(response.split_once("\r\n\r\n").expect("a response has a body").1).unwrap_or_default(),
+        )
     }
 
     /// Returns the first message on a topic that meets a condition.
     fn message(&self, topic: &str, is_wanted: impl Fn(&Value) -> bool) -> Value {
-        let lines = BufReader::new(self.connect(&self.head("GET /api/events", 0))).lines().map(Result::unwrap);
+        let lines = BufReader::new(self.connect(&self.head("GET /api/events", 0))).lines().map_while(Result::ok);
         let mut messages = lines.filter_map(|line| serde_json::from_str::<Value>(&line).ok());
-        messages.find(|message| message["topic"] == topic && is_wanted(&message["data"])).unwrap()["data"].take()
+        messages.find(|message| message["topic"] == topic && is_wanted(&message["data"])).expect("the stream stays open")["data"]
+            .take()
     }
 
     fn editor(&self) -> Value {
