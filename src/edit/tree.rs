@@ -160,6 +160,7 @@ pub struct Difference<'t> {
     pub new: Option<&'t Tree>,
 }
 
+#[cfg(feature = "serve")]
 impl Difference<'_> {
     /// Returns the dotted path.
     pub fn path(&self) -> String {

@@ -135,9 +135,13 @@ task('mistakes: each is shown at its place and can be undone', PARTNERSHIP, asyn
     await page.getByRole('button', { name: '3. Review' }).waitFor()
     assert.equal(await draftText(bench), PARTNERSHIP)
   }
+  await bench.click('People and money')
+  await page.getByRole('button', { name: 'Stakeholders' }).click()
+  await bench.type('bodies.stakeholders.meets.every', '')
+  await bench.control('bodies.stakeholders.meets.every').locator('.error').waitFor()
   await bench.click('File')
   await page.locator('textarea').fill(PARTNERSHIP.replace('seed         = 7', 'seed = = 7'))
-  assert.match(await page.locator('.problems').innerText(), /Error in line 16/)
+  await page.locator('.problems').getByText('Error in line 16').waitFor()
 })
 
 task('every example opens, and every kind of step can be added', PARTNERSHIP, async (bench, page) => {

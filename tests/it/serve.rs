@@ -192,7 +192,7 @@ fn the_listed_changes_are_all_that_the_draft_proposes() {
     edit(json!({ "op": "correct", "path": "people.core.count" }));
     server.set("adversary", "");
     server.set("adversary", "{ insiders = { group = \"core\", seats = 1 }, plan = [] }");
-    assert!(changes().is_empty() && server.editor()["text"].as_str().unwrap().contains("seats = 3"));
+    assert!(changes().is_empty() && server.editor()["text"].as_str().unwrap().contains("seats = 3 }    # assumed"));
     server.set("decisions.operational.route.cell.when.cost_at_most", "€3,000");
     edit(json!({ "op": "add_step", "kind": "operational", "mechanism": "timelock" }));
     assert_eq!(changes(), ["Route", "Applies up to", "Applies above"]);

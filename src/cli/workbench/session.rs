@@ -61,7 +61,7 @@ pub struct Session {
     pub pair: Option<Pair>,
     /// Empty if the draft is valid.
     pub errors: Vec<Problem>,
-    /// The key of the last edit. Further edits of it are undone together with that one.
+    /// The key of the last edit; empty for the whole text. Further edits of it are undone together with that one.
     pub last_key: Option<String>,
     history: VecDeque<[String; 2]>,
     /// Of the tables of `pair`, when the texts were last read.
@@ -104,6 +104,11 @@ impl Session {
         if texts == self.texts {
             return;
         }
+        // An edit that reverses the last one of a control restores the text, with any comments that were removed.
+        let are_controls = self.last_key.is_some() && ![&self.last_key, &key].contains(&&Some(String::new()));
+        let is_reversed =
+            |earlier: &&[String; 2]| earlier.iter().zip(&texts).all(|(old, new)| Tree::parse("", old) == Tree::parse("", new));
+        let texts = self.history.back().filter(|_| are_controls).filter(is_reversed).cloned().unwrap_or(texts);
         let before = std::mem::replace(&mut self.texts, texts);
         if key.is_none() || key != self.last_key {
             self.history.push_back(before);

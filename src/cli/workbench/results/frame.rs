@@ -124,6 +124,7 @@ fn table_row(row: Row, [trials, first_look]: [&Trials; 2], contrast: Option<&Con
         let text = match verdict {
             "unclear" if (low, high) == (0.0, 0.0) => "no difference".to_owned(),
             "unclear" if low.abs().max(high.abs()) < MIN_FURTHER_ROW_SIZE * contrast.threshold => "about the same".to_owned(),
+            "unclear" if trials.n() < MIN_TRIALS => "too early to say".to_owned(),
             "unclear" => "no clear difference".to_owned(),
             _ => wording.difference(contrast),
         };

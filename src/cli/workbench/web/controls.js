@@ -21,7 +21,8 @@ export function isAt(problem, path) {
 export function controlOf(problem, rules) {
   const around = rules.controls.filter(({ path }) => isAt(problem, path)).sort((a, b) => b.path.length - a.path.length)
   const inside = rules.controls.filter(({ path }) => problem.path !== rules.section.path && path.startsWith(`${problem.path}.`))
-  const only = inside.filter(({ text }) => text)
+  const changed = inside.filter(({ baseline }) => baseline)
+  const only = changed.length > 0 ? changed : inside.filter(({ text }) => text)
   return around.at(0) ?? (only.length === 1 ? only[0] : undefined)
 }
 
@@ -56,7 +57,7 @@ export function controlList(rules, actions) {
 function controlView(control, own) {
   const { path, label, baseline } = control
   const copy = (/** @type {string} */ op) => () => send('edit', { op, path })
-  const isFact = baseline && state.tab === 'People and money'
+  const isFact = baseline && state.tab === 'People and money' && state.topics.editor?.is_valid
   const tags = [control.is_assumed && 'assumed', control.is_on_both_sides && 'on both sides'].filter(Boolean).join(', ')
   const explains = state.showsAll || state.tab === 'Assumptions'
   return h('div.control', { key: path, 'data-path': path, class: baseline && 'changed' },
