@@ -27,6 +27,7 @@ pub struct Simulation<'s> {
     election: agents::ElectionCount,
     preference_buffer: Vec<(f64, usize)>,
     canvassed: Vec<PartyId>,
+    rallying: Vec<(f64, PartyId)>,
 }
 
 impl<'s> Simulation<'s> {
@@ -39,6 +40,7 @@ impl<'s> Simulation<'s> {
             election: agents::ElectionCount::default(),
             preference_buffer: Vec::new(),
             canvassed: Vec::new(),
+            rallying: Vec::new(),
         };
         sim.reset(replicate);
         sim
@@ -76,6 +78,9 @@ impl<'s> Simulation<'s> {
         self.run_decision_phase();
         order(&mut self.intents);
         self.run_if(!self.intents.is_empty(), |sim| sim.world.apply_intents(&sim.intents));
+        if self.world.features().rally {
+            self.rally_supporters();
+        }
         self.world.evaluate_changed_stages();
         // Members of bodies that have let something pass today may tell others what they saw in it, before it is carried out.
         self.run_if(self.world.has_passed_proposals(), |sim| sim.collect_and_apply(agents::speak_up));
@@ -186,6 +191,17 @@ impl<'s> Simulation<'s> {
                 agents::keep_supporters(View::new(&self.world), slot, &mut self.canvassed);
                 self.world.end_canvass(body, slot, &self.canvassed);
             }
+        }
+    }
+
+    /// Supporters turn out for the votes that would end tonight short of their quorum.
+    #[inline(never)]
+    fn rally_supporters(&mut self) {
+        for position in 0.. {
+            let Some(slot) = self.world.open_proposal_at(position) else { return };
+            self.world.list_rally_candidates(slot, &mut self.rallying);
+            agents::keep_prospective_supporters(View::new(&self.world), slot, &mut self.rallying);
+            self.world.rally(slot, &self.rallying);
         }
     }
 

@@ -277,4 +277,6 @@ pub enum Event {
     Complaint(PartyId, Option<BodyId>),
     /// A meeting of a body ordered the audit that was due.
     AuditOrdered(BodyId),
+    /// A supporter turned out because the vote was short of its quorum; the ballot follows.
+    Rallied(PartyId, ProposalId),
 }

@@ -38,6 +38,9 @@ impl Limit {
     /// CSV tables of members, seats and design points.
     pub const TABLE: Limit = Limit { megabytes: 32, hint: "remove the rows and columns that are not needed" };
 
+    /// Exports of ballots, and the tables of a voting record.
+    pub const RECORD: Limit = Limit { megabytes: 1000, hint: "split it into several files, and import them together" };
+
     /// Files without long lists: limits of `stress --gate`, test vectors, manifests.
     pub const SMALL: Limit = Limit { megabytes: 2, hint: "check that this is the right file, or split it" };
 

@@ -64,8 +64,18 @@ fn a_step_does_not_allocate_after_warm_up() {
     does_not_allocate(crate::evolution::EVERY_KEY.as_ref());
 }
 
+#[test]
+fn salience_and_rally_do_not_allocate() {
+    let edits = [("participation".to_owned(), "{ salience = 0.5, rally = 3, rally_holding = 0 }".to_owned())];
+    does_not_allocate_with("scenarios/mechanisms/late_quorum.toml".as_ref(), &edits);
+}
+
 fn does_not_allocate(path: &std::path::Path) {
-    let scenario = Scenario::load(path).expect("a shipped scenario");
+    does_not_allocate_with(path, &[]);
+}
+
+fn does_not_allocate_with(path: &std::path::Path, edits: &[(String, String)]) {
+    let (scenario, _) = Scenario::load_with(path, edits).expect("a shipped scenario");
     let mut sim = Simulation::new(&scenario, 0);
     for replicate in 0..40 {
         sim.reset(replicate);

@@ -54,6 +54,7 @@ mod packaging;
 mod parameters;
 #[cfg(feature = "parquet")]
 mod parquet;
+mod participation;
 mod patterns;
 mod people;
 mod plot;

@@ -137,6 +137,8 @@ pub enum Purpose {
     Urgency = 54,
     /// Time until a member asks to become inactive, or active again. Subject: body and tick. Position: index in the group.
     Activity = 55,
+    /// How much interest a proposal draws from all members. Subject: lineage.
+    Salience = 56,
 }
 
 /// The purposes that draw one number per axis, by axis.

@@ -133,6 +133,10 @@ pub(super) fn resolve_confirmation(vote: &Vote<Length>, draft: &mut dyn Draft) -
             let hint = "set its final level, for example `quorum = { for_and_abstain = \"0%\" }`";
             draft.refuse("falling.quorum", "only a quorum that is a share can fall", hint);
         }
+        if majority.is_some() && matches!(vote.majority, super::majority::Majority::Margin(_)) {
+            let hint = "set its final level, for example `majority = { at_least = \"50%\" }`";
+            draft.refuse("falling.majority", "only a majority that is a share can fall", hint);
+        }
         let majority = majority.map(|curve| curve.resolve_to_ticks("majority", vote.majority.share(), period, draft));
         let quorum = quorum.zip(vote.quorum.share()).map(|(curve, last)| curve.resolve_to_ticks("quorum", last, period, draft));
         Falling { majority, quorum }

@@ -2,7 +2,7 @@
 
 use super::quorum::{Gap, QuorumBase};
 use super::{Count, Side};
-use crate::text::{Prose, exact_part, part};
+use crate::text::{Prose, exact_part, number, part};
 use crate::units::{Ratio, Weight};
 use crate::written::Threshold;
 use schemars::JsonSchema;
@@ -51,6 +51,8 @@ pub enum Majority {
         #[schemars(with = "Threshold")]
         Ratio,
     ),
+    /// Yes votes exceed the no votes by more than this number of votes (Aave's differential). A lead of exactly that many fails.
+    Margin(Weight),
 }
 
 /// What a majority asks of the ballots in favour.
@@ -77,6 +79,7 @@ impl Majority {
             Majority::AtLeastOfCast(share) => Some(format!("{} of the ballots must be in favour", part(share))),
             Majority::AboveOfAll(share) => Some(format!("{} must agree", of_all(more(share)))),
             Majority::AtLeastOfAll(share) => Some(format!("{} must agree", of_all(part(share)))),
+            Majority::Margin(margin) => Some(format!("yes must lead by more than {}", in_votes(margin))),
         }
     }
 
@@ -84,6 +87,9 @@ impl Majority {
     ///
     /// * `whole`: weight of the whole electorate.
     pub fn carries(&self, count: &Count, whole: Weight) -> Option<bool> {
+        if let Majority::Margin(margin) = self {
+            return Some(count.yes.weight.0 > count.no.weight.0.saturating_add(margin.0));
+        }
         let Requirement { base_total: whole, share, is_strict, .. } = self.requirement(count, Side { seats: 0, weight: whole });
         let (yes, whole) = (count.yes.weight.0, whole.weight.0);
         if is_strict { Some(share.is_exceeded_by(yes, whole)) } else { (whole > 0).then(|| share.is_reached_by(yes, whole)) }
@@ -92,14 +98,18 @@ impl Majority {
     /// What there was in favour, and what it takes.
     pub fn gap(&self, count: &Count, electorate: Side) -> Gap {
         let Requirement { among, base_total: whole, share, is_strict: is_more } = self.requirement(count, electorate);
-        let needed = if is_more { share.floor_of(whole.weight.0) } else { share.ceil_of(whole.weight.0) };
+        let needed = match self {
+            Majority::Margin(margin) => count.no.weight.0.saturating_add(margin.0),
+            _ if is_more => share.floor_of(whole.weight.0),
+            _ => share.ceil_of(whole.weight.0),
+        };
         Gap { counted: QuorumBase::Yes, among, had: count.yes, whole, needed: Weight(needed), is_more }
     }
 
-    /// Returns the share that it requires.
+    /// Returns the share that it requires; one half for a margin.
     pub fn share(&self) -> Ratio {
         match *self {
-            Majority::Half => Ratio::HALF,
+            Majority::Half | Majority::Margin(_) => Ratio::HALF,
             Majority::Above(share) | Majority::AboveOfCast(share) | Majority::AboveOfAll(share) => share,
             Majority::AtLeast(share) | Majority::AtLeastOfCast(share) | Majority::AtLeastOfAll(share) => share,
         }
@@ -108,7 +118,7 @@ impl Majority {
     /// Returns the same kind of majority with another share.
     pub(super) fn with_share(self, share: Ratio) -> Majority {
         match self {
-            Majority::Half | Majority::Above(_) => Majority::Above(share),
+            Majority::Half | Majority::Above(_) | Majority::Margin(_) => Majority::Above(share),
             Majority::AtLeast(_) => Majority::AtLeast(share),
             Majority::AboveOfCast(_) => Majority::AboveOfCast(share),
             Majority::AtLeastOfCast(_) => Majority::AtLeastOfCast(share),
@@ -126,7 +136,7 @@ impl Majority {
         let of_cast = |share, is_strict| bar(Some(QuorumBase::Cast), count.cast(), share, is_strict);
         let of_all = |share, is_strict| bar(None, electorate, share, is_strict);
         match *self {
-            Majority::Half => of_sides(Ratio::HALF, true),
+            Majority::Half | Majority::Margin(_) => of_sides(Ratio::HALF, true),
             Majority::Above(share) => of_sides(share, true),
             Majority::AtLeast(share) => of_sides(share, false),
             Majority::AboveOfCast(share) => of_cast(share, true),
@@ -138,6 +148,9 @@ impl Majority {
 
     /// What carries, in full.
     pub fn provisions(&self) -> Prose {
+        if let Majority::Margin(margin) = *self {
+            return margin_provisions(&in_votes(margin));
+        }
         let Requirement { among, share, is_strict, .. } = self.requirement(&Count::default(), Side::default());
         let votes = match among {
             Some(QuorumBase::YesAndNo) if is_strict && share == Ratio::HALF => {
@@ -158,5 +171,31 @@ impl Majority {
             _ => "it lapses if nobody votes for or against",
         };
         Prose::of(format!("it passes if {enough} are in favour")).and_if(!is_strict && among.is_some(), lapse)
+    }
+}
+
+fn in_votes(weight: Weight) -> String {
+    format!("{} {}", number(weight.votes()), if weight == Weight::ONE { "vote" } else { "votes" })
+}
+
+/// Describes a majority by margin, given the margin with its unit.
+pub(super) fn margin_provisions(margin: &str) -> Prose {
+    Prose::of(format!("it passes if the votes in favour exceed those against by more than {margin}"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_lead_of_exactly_the_margin_fails() {
+        let side = |votes| Side { seats: 1, weight: Weight(votes) };
+        for (yes, no, margin, carries) in
+            [(9, 4, 4, true), (8, 4, 4, false), (4, 9, 4, false), (1, 0, 0, true), (0, 0, 0, false), (9, 1, u64::MAX, false)]
+        {
+            let (count, majority) = (Count { yes: side(yes), no: side(no), abstain: side(50) }, Majority::Margin(Weight(margin)));
+            assert_eq!(majority.carries(&count, Weight(100)), Some(carries), "{yes} to {no} by {margin}");
+            assert_eq!(yes > majority.gap(&count, side(100)).needed.0, carries, "{yes} to {no} by {margin}");
+        }
     }
 }

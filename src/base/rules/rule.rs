@@ -243,6 +243,11 @@ pub trait Rule {
         None
     }
 
+    /// Returns the lead that its majority requires, if that is a number of votes.
+    fn margin(&mut self) -> Option<&mut Weight> {
+        None
+    }
+
     /// Whether only a meeting can end it.
     fn needs_meeting(&self) -> bool {
         false

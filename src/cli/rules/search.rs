@@ -9,6 +9,7 @@ const SYNONYMS: &[(&str, &[&str])] = &[
     ("veto, block", &["STAGE.optimistic", "STAGE.council.vetoes", "STAGE.vote.veto", "STAGE.consent", "protest"]),
     ("chair, chairman, chairperson, president, ceo, director, manager", &["STAGE.executive", "STAGE.vote.casting_vote"]),
     ("majority, threshold", &["STAGE.vote.majority", "STAGE.vote.approval", "STAGE.council.approvals"]),
+    ("margin, lead, vote differential", &["STAGE.vote.majority.margin"]),
     ("supermajority, qualified majority, two thirds", &["STAGE.vote.majority.at_least", "STAGE.vote.majority.at_least_of_all"]),
     ("unanimity, unanimous, consensus", &["STAGE.consent", "STAGE.vote.majority.at_least_of_all"]),
     ("lazy consensus, objection", &["STAGE.optimistic", "STAGE.consent"]),

@@ -12,13 +12,14 @@ use crate::scenario::{CATALOGUE, MECHANISMS, PLACEHOLDERS, Term};
 const STAGES_PATH: &str = "decisions.*.route";
 
 /// Headings of the overview, and the tables that they are about.
-const OVERVIEW_SECTIONS: [(&str, &str); 14] = [
+const OVERVIEW_SECTIONS: [(&str, &str); 15] = [
     ("Members", "people"),
     ("Decision-making bodies", "bodies"),
     ("Teams", "cells"),
     ("Other proposals", "proposals"),
     ("Kinds of decision", "decisions"),
     ("The stages of a decision", STAGES_PATH),
+    ("Salience and rally", "participation"),
     ("Reserve and income", "treasury"),
     ("Sanctions", "sanctions"),
     ("Audits", "audit"),

@@ -2,7 +2,7 @@
 
 use super::Opinion;
 use crate::event::Ballot;
-use crate::world::{Crowd, Intent, Matter, Slot, View};
+use crate::world::{Crowd, Intent, Matter, Sight, Slot, View};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::units::PartyId;
 
@@ -43,11 +43,21 @@ pub fn act(view: View, party: PartyId, matter: &Matter, crowd: &Crowd) -> Option
 /// Keeps those readers of a proposal who would vote for it, and therefore ask for a special meeting.
 pub fn keep_supporters(view: View, slot: Slot, readers: &mut Vec<PartyId>) {
     let matter = view.matter(slot);
-    readers.retain(|party| {
-        let crowd = view.crowd(view.group(*party), matter.source);
-        let ballot = || ballot_for_opinion(Opinion::of(&crowd, &view.sight(*party, &matter, &crowd)).total(), crowd.tolerance);
-        view.is_behind(*party, &matter) || !view.is_against(*party, &matter) && ballot() == Ballot::Yes
-    });
+    readers.retain(|party| supports(view, *party, &matter, |crowd| view.sight(*party, &matter, crowd)));
+}
+
+/// Keeps those candidates for a rally who would vote for the proposal once they had read it.
+pub fn keep_prospective_supporters(view: View, slot: Slot, candidates: &mut Vec<(f64, PartyId)>) {
+    if !candidates.is_empty() {
+        let matter = view.matter(slot);
+        candidates.retain(|(_, party)| supports(view, *party, &matter, |crowd| view.prospective_sight(*party, &matter, crowd)));
+    }
+}
+
+fn supports(view: View, party: PartyId, matter: &Matter, sight: impl Fn(&Crowd) -> Sight) -> bool {
+    let crowd = view.crowd(view.group(party), matter.source);
+    let ballot = || ballot_for_opinion(Opinion::of(&crowd, &sight(&crowd)).total(), crowd.tolerance);
+    view.is_behind(party, matter) || !view.is_against(party, matter) && ballot() == Ballot::Yes
 }
 
 /// Yes above the tolerance, no below its negative, else an abstention.

@@ -14,7 +14,7 @@ mod proposer;
 mod protesting;
 mod whistleblowing;
 
-pub(crate) use ballots_and_objections::keep_supporters;
+pub(crate) use ballots_and_objections::{keep_prospective_supporters, keep_supporters};
 pub(crate) use electing::ElectionCount;
 pub use electing::{elect, want_recall};
 pub use joint_ballot::choose;

@@ -97,6 +97,7 @@ fn submodels_section(scenario: &Scenario, rules: &str) -> String {
         ("Proposals", include_str!("proposals.md"), true),
         ("Vigilance", include_str!("vigilance.md"), true),
         ("Attention", include_str!("attention.md"), true),
+        ("Salience and rally", include_str!("participation.md"), organisation.participation != Default::default()),
         ("Meetings", include_str!("meetings.md"), versions().flat_map(|rules| &rules.bodies).any(|body| body.meets.is_some())),
         ("Convening meetings", include_str!("convening.md"), versions().flat_map(|rules| &rules.bodies).any(has_convening_rules)),
         ("Submission windows", include_str!("windows.md"), kinds().any(|kind| kind.windows.is_some())),

@@ -50,7 +50,7 @@ pub use meetings::{Convening, Meetings};
 pub(crate) use meetings::{Reconvening, Schedule, SpecialMeetings};
 pub use membership::{Lending, Membership};
 pub use organisation::{
-    Adversary, Budget, CaptureConditions, Feelings, Leverage, Organisation, Pays, Protest, Tranches, Vigilance,
+    Adversary, Budget, CaptureConditions, Feelings, Leverage, Organisation, Participation, Pays, Protest, Tranches, Vigilance,
 };
 pub use outlook::Outlook;
 pub use parameter::Parameter;
@@ -84,7 +84,7 @@ pub use file::{MECHANISMS, ratio_of};
 #[doc(hidden)]
 pub use later_keys::identifying_text;
 pub use load::{Template, portable, unreadable};
-pub use register::{Chosen, NAMED_TWICE, PointTable, Register, and_alike, repeated};
+pub use register::{Chosen, Figure, NAMED_TWICE, PointTable, Register, TableText, and_alike, repeated};
 pub use resource_demand::{in_bytes, overflows};
 
 use folkmoot_base::dice::Key;

@@ -5,7 +5,7 @@ use super::optional_keys::with_defaults;
 use crate::attack::{Move, Pick};
 use folkmoot_base::rules::{Exit, Reputation, Weighting, dual_governance};
 use folkmoot_base::units::{BodyId, CellId, GroupId, Money, Ratio, SourceId, Ticks};
-use folkmoot_base::written::{Length, NonNegative, Number, Threshold};
+use folkmoot_base::written::{Length, NonNegative, Number, Positive, Threshold};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -96,6 +96,19 @@ with_defaults! {
         pub reaction: NonNegative = NonNegative(1.0),
     }
 
+    /// Why turnout differs between proposals. `folkmoot fit` estimates `salience` and `rally` from a voting record.
+    #[derive(Copy)]
+    pub struct Participation {
+        /// How much the interest that all members share varies between proposals: the standard deviation of its logarithm, 0 to
+        /// 5. Twice the interest halves the attention that reading takes. Default: 0, all proposals are alike.
+        pub salience: NonNegative = NonNegative(0.0),
+        /// If yes leads on the last day of a vote but is short of the quorum, supporters turn out until it is met: those who
+        /// would have voted within this many voting periods, from 1. Default: 1, nobody rallies.
+        pub rally: Positive = Positive(1.0),
+        /// Smallest voting weight of a member who rallies, as a share of the quorum, 0 to 1. Default: 0.5%, assumed.
+        pub rally_holding: Ratio = Ratio { num: 1, den: 200 },
+    }
+
     /// How the threat of leaving gives a funder influence over the leadership.
     pub struct Leverage {
         /// How far the top-level cell shifts towards a funder on whom it depends completely, 0 to 1. Default: 30%, assumed.
@@ -184,4 +197,6 @@ pub struct Organisation {
     pub sanctions: Option<super::Sanctions>,
     /// Regular audits; `None` for none.
     pub audit: Option<super::Audit>,
+    /// Salience and rally.
+    pub participation: Participation,
 }

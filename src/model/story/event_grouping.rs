@@ -89,7 +89,7 @@ fn differ_only_in_member(a: &Event, b: &Event) -> bool {
         (Event::Elected(_, a), Event::Elected(_, b)) => a == b,
         (Event::BecameInactive(_, a, one), Event::BecameInactive(_, b, other)) => (a, one) == (b, other),
         (Event::BecameActive(_, a), Event::BecameActive(_, b)) => a == b,
-        (Event::Warned(_, a), Event::Warned(_, b)) => a == b,
+        (Event::Warned(_, a), Event::Warned(_, b)) | (Event::Rallied(_, a), Event::Rallied(_, b)) => a == b,
         (Event::Voted(_, a, one), Event::Voted(_, b, other)) => (a, one) == (b, other),
         (Event::Marked(_, a, one), Event::Marked(_, b, other)) => (a, one) == (b, other),
         (Event::Objected(_, a, one), Event::Objected(_, b, other)) => (a, one) == (b, other),
@@ -125,6 +125,7 @@ fn member_and_proposal(event: &Event) -> (Option<PartyId>, Option<ProposalId>) {
         | Event::CouldTurn(party, p)
         | Event::Drawn(party, p)
         | Event::Warned(party, p)
+        | Event::Rallied(party, p)
         | Event::Bribed(party, p, _)
         | Event::Charged(party, p, _)
         | Event::Staked(party, p, _)

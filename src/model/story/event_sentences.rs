@@ -88,6 +88,7 @@ impl Scene<'_> {
             Event::Captured(means) => format!("the organisation counts as captured: {}", words::means(means)),
             Event::Drawn(..) => format!("{who} {are} drawn for it"),
             Event::Elected(_, body) => format!("{who} {are} elected to {}", self.names.body(body)),
+            Event::Rallied(..) => format!("{who} turn{s} out because the quorum is not yet met"),
             Event::Warned(..) => format!("{who} warn{s} others that its money would be diverted"),
             Event::Protest(state) => format!("the protest: {}", words::protest(state)),
             Event::Staked(_, _, amount) => format!("{who} stake{s} {}", money(amount)),

@@ -117,6 +117,7 @@ pub fn lines(scene: &Scene, party: PartyId, events: &[Event]) -> Vec<String> {
             Event::Left(_, reason, amount) => said.push(format!("leaves with {}: {}", money(amount), words::reason(reason))),
             Event::Skipped(_) => said.push("withholds a payment that is due".to_owned()),
             Event::Drawn(..) => said.push(format!("is drawn for {about}")),
+            Event::Rallied(..) => said.push(format!("turns out because {about} is short of its quorum")),
             Event::Warned(..) => said.push(format!("warns others that money from {about} would be diverted")),
             Event::Elected(_, body) => said.push(format!("is elected to {}", scene.names.body(body))),
             Event::Decisive(..) => said.push(format!("is decisive for {about}")),

@@ -206,6 +206,7 @@ fn min_detail_level(moment: &Moment) -> DetailLevel {
         | Event::Read(..)
         | Event::Tabled(..)
         | Event::Voted(..)
+        | Event::Rallied(..)
         | Event::Marked(..)
         | Event::Checked(_)
         | Event::Drawn(..) => DetailLevel::Proposal,

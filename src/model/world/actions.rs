@@ -73,7 +73,7 @@ impl World<'_> {
         debug_assert!(may, "a party acts once in a stage");
     }
 
-    fn cast_vote(&mut self, party: PartyId, slot: Slot, choice: Ballot) {
+    pub(in crate::world) fn cast_vote(&mut self, party: PartyId, slot: Slot, choice: Ballot) {
         self.mark_as_acted(party, slot);
         let state = &mut self.states[slot.idx()];
         if self.now >= state.stage_state.only_no_from && !matches!(choice, Ballot::No | Ballot::Veto) {

@@ -13,6 +13,7 @@ pub(crate) struct Features {
     pub special_meetings: bool,
     pub independent_readers: bool,
     pub given_turnout: bool,
+    pub rally: bool,
     /// Members who become inactive.
     pub inactivity: bool,
     /// Capture by control, which can come about on a day without events.
@@ -37,6 +38,7 @@ impl Features {
             special_meetings: in_body(&|body| body.meets.iter().any(|Meetings { convening, .. }| convening.special.is_some())),
             independent_readers: in_group(&|group| group.alone),
             given_turnout: in_group(&|group| group.turnout.is_some()),
+            rally: scenario.organisation.participation.rally.0 > 1.0,
             inactivity: in_body(&|body| body.eligibility.inactive.is_some()),
             capture_by_control: in_rules(&|rules| rules.organisation.captured.by_control.is_some()),
             tranches,

@@ -116,6 +116,8 @@ impl<'w> View<'w> {
         let World { states, proposals, position, .. } = self.world;
         let proposal_state = &states[slot.idx()];
         let (at, motion) = (proposal_state.proposal.idx(), proposal_state.motion.as_ref());
+        // Interest brings more readers, not more careful ones.
+        let need = proposals.need[at] * proposals.interest[at];
         Matter {
             slot,
             asks: self.world.stage(slot).mechanism.asks(),
@@ -126,11 +128,11 @@ impl<'w> View<'w> {
             strain: proposals.strain[at],
             merit: proposals.merit[at],
             theft_loss: proposals.loss[at],
-            need: proposals.need[at],
+            need,
             // A motion's prior takes the place of trust altogether.
             theft_prior: motion
                 .map_or((proposals.doubt[at], typical_theft_loss(self.world.scenario)), |motion| (1.0, -motion.prior)),
-            reading_errors: self.reading_errors(proposals.shared_error[at], proposals.need[at]),
+            reading_errors: self.reading_errors(proposals.shared_error[at], need),
             source: proposals.source[at],
             proposer: proposals.proposer[at],
             is_from_adversary: proposals.adversary[at] || motion.is_some_and(|motion| motion.insiders == Stance::Support),
@@ -205,8 +207,22 @@ impl<'w> View<'w> {
     /// What reading an open proposal tells a party of its worth.
     #[inline(always)]
     pub fn evidence(&self, party: PartyId, matter: &Matter) -> Evidence {
+        self.evidence_with_error(party, matter, matter.proposal_state.readers.number[party.idx()])
+    }
+
+    /// Returns what a party that has not read an open proposal would see in it.
+    pub(crate) fn prospective_sight(&self, party: PartyId, matter: &Matter, crowd: &Crowd) -> Sight {
+        let World { scenario, proposals, rng, .. } = self.world;
+        let (lineage, group) =
+            (proposals.lineage[matter.proposal_state.proposal.idx()], &scenario.groups[self.group(party).idx()]);
+        let error = rng.normal(Purpose::Judgement, lineage.0, group.key, group.place_of(party).into());
+        Sight { evidence: self.evidence_with_error(party, matter, error), ..self.sight(party, matter, crowd) }
+    }
+
+    #[inline(always)]
+    fn evidence_with_error(&self, party: PartyId, matter: &Matter, own_error: f64) -> Evidence {
         let (shared, own) = matter.reading_errors;
-        let error = shared + own * matter.proposal_state.readers.number[party.idx()];
+        let error = shared + own * own_error;
         let evidence = noisy_evidence(&self.world.parties.judging[party.idx()], error, matter.merit, matter.theft_loss);
         // No money can go astray in a motion, so all of the error shows as merit.
         if matter.is_motion { Evidence { merit: evidence.merit + evidence.loss, loss: 0.0, ..evidence } } else { evidence }

@@ -268,6 +268,10 @@ impl Rule for Vote {
         }
     }
 
+    fn margin(&mut self) -> Option<&mut Weight> {
+        if let Majority::Margin(margin) = &mut self.majority { Some(margin) } else { None }
+    }
+
     fn tells_who_turned_it(&self) -> bool {
         self.effective_early() == Early::Never && self.confirm.is_none()
     }
@@ -332,7 +336,7 @@ impl Rule for Vote {
         let reach = if self.rounding == Rounding::Floor { Enough::Down } else { Enough::AtLeast };
         let quorum = self.quorum.share().map(|share| (share, reach));
         let majority = match self.majority {
-            Majority::Half => None,
+            Majority::Half | Majority::Margin(_) => None,
             Majority::Above(share) | Majority::AboveOfCast(share) | Majority::AboveOfAll(share) => Some((share, Enough::Above)),
             Majority::AtLeast(share) | Majority::AtLeastOfCast(share) | Majority::AtLeastOfAll(share) => {
                 Some((share, Enough::AtLeast))

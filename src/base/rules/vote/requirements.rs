@@ -2,6 +2,7 @@
 
 use super::Vote;
 use crate::rules::drafting_errors::{Defect, Flaw};
+use crate::rules::majority::Majority;
 use crate::rules::quorum::{Quorum, QuorumBase};
 use crate::rules::quorum_check::{QuorumCheck, share_below};
 use crate::rules::{Count, Electors, Facts, Side};
@@ -16,13 +17,23 @@ pub fn find_unreachable(vote: &Vote, electors: &Electors) -> Vec<Defect> {
     if amount.is_some_and(|votes| electors.votes.is_some_and(|all| all < votes)) {
         found.push(Defect::new(Flaw::UnmetQuorum, "quorum", UNREACHABLE_QUORUM_TEXT, LOWER_QUORUM_HINT));
     }
+    let margin = if let Majority::Margin(margin) = vote.majority { Some(margin) } else { None };
+    if margin.is_some_and(|margin| electors.votes.is_some_and(|all| all <= margin)) {
+        let message = "this margin asks for a larger lead than all votes together: nothing can pass";
+        found.push(Defect::new(
+            Flaw::UnmetQuorum,
+            "majority",
+            message,
+            "ask for a smaller lead; exactly the margin is not enough",
+        ));
+    }
     let Some(seats) = electors.seats.filter(|seats| *seats > 0) else { return found };
     let all = Side { seats, weight: Weight(u64::from(seats) * Weight::ONE.0) };
     let facts = Facts { count: Count { yes: all, ..Count::default() }, ..Facts::all_spoken(all) };
     if amount.is_none() && vote.quorum.counted() != QuorumBase::No && !vote.has_quorum(&facts) {
         found.push(Defect::new(Flaw::UnmetQuorum, "quorum", UNREACHABLE_QUORUM_TEXT, LOWER_QUORUM_HINT));
     }
-    if vote.majority.carries(&facts.count, all.weight) != Some(true) {
+    if margin.is_none() && vote.majority.carries(&facts.count, all.weight) != Some(true) {
         let message = "this majority asks for more than everybody in favour: nothing can pass";
         let hint = "`above` takes more than its share; where all must agree, write `majority = { at_least = \"100%\" }`";
         found.push(Defect::new(Flaw::UnmetQuorum, "majority", message, hint));

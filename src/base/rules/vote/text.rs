@@ -3,6 +3,7 @@
 use super::{Ballots, Vote};
 use crate::rules::confirmation::Confirmation;
 use crate::rules::deadline::{Early, Late};
+use crate::rules::majority::{Majority, margin_provisions};
 use crate::rules::quorum::Quorum;
 use crate::rules::veto::Veto;
 use crate::rules::{Article, Rule};
@@ -20,9 +21,10 @@ pub fn provisions(vote: &Vote, article: &Article) -> Prose {
     let within = if meeting.is_empty() { "for" } else { "within" };
     let period = vote.period.map_or_else(String::new, |period| format!(" {within} {}", time(period)));
     Prose::of(format!("{what} goes to a vote of {who}{meeting}{period}"))
-        .then(match vote.casting_vote {
-            Some(_) => Prose::of("it passes with more votes for than against; a tie goes the way that the chair voted"),
-            None => vote.majority.provisions(),
+        .then(match (&vote.casting_vote, vote.majority) {
+            (Some(_), _) => Prose::of("it passes with more votes for than against; a tie goes the way that the chair voted"),
+            (None, Majority::Margin(margin)) => margin_provisions(&(article.votes)(margin)),
+            (None, majority) => majority.provisions(),
         })
         .and_any(vote.approval.map(|share| format!("besides, {} of all votes must be in favour", at_least(share, exact_part))))
         // How many must come to a meeting is its body's to say.
@@ -38,7 +40,10 @@ pub fn provisions(vote: &Vote, article: &Article) -> Prose {
 
 /// The majority, where it is not that of more yes than no, the quorum, and what it takes besides.
 fn describe_requirements(vote: &Vote, article: &Article) -> String {
-    let majority = vote.majority.told();
+    let majority = match vote.majority {
+        Majority::Margin(margin) => Some(format!("yes must lead by more than {}", (article.votes)(margin))),
+        majority => majority.told(),
+    };
     let quorum = vote.quorum.told(majority.is_none(), article.votes);
     let approval = vote.approval.map(|share| format!("{} of all must say yes", at_least(share, part)));
     let needs: Vec<String> = majority.into_iter().chain(quorum).chain(approval).collect();

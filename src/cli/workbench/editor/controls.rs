@@ -8,11 +8,12 @@ use crate::text::capital;
 use serde::{Deserialize, Serialize};
 
 /// Tables that describe the world and not the rules, with their labels.
-pub const ASSUMED_TABLES: [(&str, &str); 9] = [
+pub const ASSUMED_TABLES: [(&str, &str); 10] = [
     ("adversary", "dishonest members"),
     ("captured", "what counts as capture"),
     ("prices", "prices of an attack"),
     ("vigilance", "vigilance"),
+    ("participation", "salience and rally"),
     ("value", "value of work"),
     ("feelings", "satisfaction"),
     ("leverage", "influence of funders"),

@@ -4,7 +4,7 @@ use crate::scenario::schema::{SCHEMA, ways};
 use serde_json::Value;
 
 /// Paths, where `*` stands for any name, and what may stand there.
-const EXAMPLE_VALUES: [(&str, &str); 118] = [
+const EXAMPLE_VALUES: [(&str, &str); 120] = [
     ("question", "\"Does a longer window protect us?\""),
     ("without", "\"decisions.operational.route.vote\""),
     ("horizon", "\"2 years\""),
@@ -60,6 +60,7 @@ const EXAMPLE_VALUES: [(&str, &str); 118] = [
     ("decisions.*.route", "[{ vote = { body = \"board\", period = \"7 days\" } }]"),
     ("decisions.*.route.*.vote", "{ body = \"board\", period = \"7 days\" }"),
     ("decisions.*.route.*.vote.period", "\"7 days\""),
+    ("decisions.*.route.*.vote.majority.margin", "3"),
     ("decisions.*.route.*.vote.majority", "{ at_least = \"2/3\" }"),
     ("decisions.*.route.*.vote.quorum", "{ participation = \"50%\" }"),
     ("decisions.*.route.*.vote.early", "\"decided\""),
@@ -90,6 +91,7 @@ const EXAMPLE_VALUES: [(&str, &str); 118] = [
     ("sanctions.complaints", "{ rate = \"1 per 10 years\" }"),
     ("sanctions.complaints.rate", "\"1 per 10 years\""),
     ("sanctions.recover", "{ share = \"25%\", takes = \"180 days\" }"),
+    ("participation", "{ salience = 0.5, rally = 1.5 }"),
     ("audit", "{ every = \"90 days\" }"),
     ("audit.every", "\"90 days\""),
     ("exit", "{ takes = \"own_uncommitted\" }"),

@@ -145,6 +145,9 @@ pub struct ScenarioFile {
     /// How closely members check spending proposals, and how they react to theft.
     #[serde(default)]
     pub vigilance: Vigilance,
+    /// Why turnout differs between proposals. Absent: all draw the same interest, and nobody reacts to the quorum.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub participation: Option<super::Participation>,
     /// How the threat of leaving gives a funder influence over the leadership.
     #[serde(default)]
     pub leverage: Leverage,

@@ -167,6 +167,7 @@ impl Scenario {
             "people.*.tolerance" => stages.any(|stage| matches!(stage.mechanism.asks(), Asks::Ballot | Asks::Choice(_))),
             "people.*.renewal" => group.is_some_and(|group| group.tranches.is_some()),
             "people.*.omega" | "value.trust_rate" | "feelings.overruled" | "feelings.delay_per_day" => !self.cells.is_empty(),
+            "participation.rally_holding" => self.organisation.participation.rally.0 > 1.0,
             "hours.item" => self.all_versions().flat_map(|(.., rules)| &rules.bodies).any(|body| body.meets.is_some()),
             "leverage.deference" => self.bodies.iter().any(|body| body.kind == BodyKind::TopLevelCell),
             "feelings.waiting" => !matches!(self.organisation.exit.takes, Takes::ProRata | Takes::Nothing),

@@ -35,31 +35,74 @@ pub struct Layout {
     pub notes: Vec<Problem>,
 }
 
-impl Layout {
-    /// Reads a CSV file or a workbook. `shown` is the file as messages call it.
-    pub fn read(path: &Path, shown: &str, score: Score, max: Size) -> Result<Layout, Problems> {
+/// A CSV file, or one sheet of a workbook, as delimited text with plain line feeds.
+pub struct TableText {
+    /// The text.
+    pub text: String,
+    /// What separates its cells.
+    pub separator: u8,
+    /// Whether it comes from a workbook, which stores no blank cells at the end of a row.
+    pub is_workbook: bool,
+    /// What was assumed in order to read it.
+    pub notes: Vec<Problem>,
+}
+
+impl TableText {
+    /// Decodes a file, which messages call `shown`. It takes the sheet and the separator under which a heading scores best;
+    /// `score` rates a cell as the name of a column, with 0 for an unknown one.
+    ///
+    /// # Errors
+    /// When the bytes are neither text nor a workbook.
+    pub fn decode(bytes: Vec<u8>, shown: &str, score: &dyn Fn(&str) -> usize) -> Result<TableText, Problems> {
         const SAVE_AS_HINT: &str = "save it from the spreadsheet as `.xlsx`, `.ods` or `CSV UTF-8`";
-        let bytes = Limit::TABLE.read(path).map_err(|error| match crate::scenario::unreadable(shown, &error) {
-            problem if TooLarge::of(&error).is_some() => problem,
-            problem => problem.hint("give the path of an existing, readable table"),
-        })?;
         let unreadable = |expected: &str, found: &str| {
             Problem::of_file(shown, format!("expected {expected}, found {found}")).hint(SAVE_AS_HINT)
         };
         let note = |message: String, hint: &str| Problem::of_file(shown, message).hint(hint).note();
         if !workbook::is_workbook(&bytes) {
             let (text, is_legacy) = decode(bytes).map_err(|found| unreadable("a table as text", &found))?;
-            let text = if text.contains('\r') { text.replace("\r\n", "\n").replace('\r', "\n") } else { text };
+            let text = with_line_feeds(text);
             let notes = is_legacy
                 .then(|| note("reading the table as Windows-1252".into(), "if names look wrong, save it as `CSV UTF-8`"));
-            return Ok(Layout { notes: Vec::from_iter(notes), ..Layout::parse(text, shown, score, max)? });
+            return Ok(TableText {
+                separator: detect_separator(&text, score),
+                text,
+                is_workbook: false,
+                notes: Vec::from_iter(notes),
+            });
         }
         let sheets = workbook::sheets(&bytes).map_err(|found| unreadable("a workbook", found))?;
         let n_sheets = sheets.len();
         let (name, text) = sheets.into_iter().rev().max_by_key(|(_, text)| best_score(text, b',', score)).unwrap_or_default();
         let message = format!("reading the sheet `{name}`, one of {n_sheets}");
         let notes = (n_sheets > 1).then(|| note(message, "to read another, move it to the front or save it alone"));
-        Ok(Layout { is_workbook: true, notes: Vec::from_iter(notes), ..Layout::from_delimited(text, b',', shown, score, max)? })
+        Ok(TableText { text, separator: b',', is_workbook: true, notes: Vec::from_iter(notes) })
+    }
+}
+
+/// Replaces other line ends with line feeds, in place, because the text may be large.
+fn with_line_feeds(text: String) -> String {
+    if !text.contains('\r') {
+        return text;
+    }
+    let (mut bytes, mut follows_return) = (text.into_bytes(), false);
+    bytes.retain_mut(|byte| {
+        let is_kept = !(std::mem::replace(&mut follows_return, *byte == b'\r') && *byte == b'\n');
+        *byte = if *byte == b'\r' { b'\n' } else { *byte };
+        is_kept
+    });
+    String::from_utf8(bytes).expect("only ASCII characters were changed")
+}
+
+impl Layout {
+    /// Reads a CSV file or a workbook. `shown` is the file as messages call it.
+    pub fn read(path: &Path, shown: &str, score: Score, max: Size) -> Result<Layout, Problems> {
+        let bytes = Limit::TABLE.read(path).map_err(|error| match crate::scenario::unreadable(shown, &error) {
+            problem if TooLarge::of(&error).is_some() => problem,
+            problem => problem.hint("give the path of an existing, readable table"),
+        })?;
+        let TableText { text, separator, is_workbook, notes } = TableText::decode(bytes, shown, score)?;
+        Ok(Layout { is_workbook, notes, ..Layout::from_delimited(text, separator, shown, score, max)? })
     }
 
     /// Reads a text with plain line feeds.

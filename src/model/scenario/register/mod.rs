@@ -22,6 +22,7 @@ mod workbook;
 pub use design_points::PointTable;
 pub use errors::{Place, and_alike};
 pub use headers::Chosen;
+pub use layout::TableText;
 pub use names::repeated;
 pub use number_formats::Figure;
 

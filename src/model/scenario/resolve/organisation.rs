@@ -2,7 +2,7 @@
 
 use super::Resolver;
 use crate::scenario::file::Length;
-use crate::scenario::{Budget, Distribution, Group, Organisation, Source, Tranches};
+use crate::scenario::{Budget, Distribution, Group, Organisation, Participation, Source, Tranches};
 use folkmoot_base::rules::exit::{Charging, ForkRight, Notice, Takes, Window};
 use folkmoot_base::rules::{Exit, Reputation};
 use folkmoot_base::units::{Ratio, Ticks, Weight};
@@ -35,7 +35,22 @@ impl Resolver<'_, '_> {
             audit: file.audit.inspect(|audit| _ = self.positive_ticks("audit.every", audit.every)),
             captured: file.captured,
             fair: self.resolve_fair_shares(groups.len()),
+            participation: self.resolve_participation(),
         }
+    }
+
+    fn resolve_participation(&mut self) -> Participation {
+        let participation = self.file.participation.unwrap_or_default();
+        let (salience, rally) = (participation.salience.0, participation.rally.0);
+        if salience > 5.0 {
+            let message = format!("expected a number from 0 to 5, found {salience}");
+            self.error_hint("participation.salience", message, "voting records show 0 to 1");
+        }
+        if rally < 1.0 {
+            let message = format!("expected a number of at least 1, found {rally}");
+            self.error_hint("participation.rally", message, "1 means that nobody rallies; voting records show 1.5 to 3");
+        }
+        participation
     }
 
     /// When a pledge is paid in.

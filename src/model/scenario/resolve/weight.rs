@@ -34,14 +34,25 @@ impl Resolver<'_, '_> {
     }
 
     fn convert_weight_amounts(&mut self, path: &str, mechanism: &mut Mechanism, weighting: &Weighting) {
-        let Some((key, amount)) = mechanism.in_votes() else { return };
+        if let Some((key, amount)) = mechanism.in_votes() {
+            self.convert_weight_amount(&format!("{path}.{key}"), amount, weighting, true);
+        }
+        if let Some(margin) = mechanism.margin() {
+            self.convert_weight_amount(&format!("{path}.majority"), Some(margin), weighting, false);
+        }
+    }
+
+    /// Rounds an amount up if reaching it is enough, and down if it must be exceeded.
+    fn convert_weight_amount(&mut self, path: &str, amount: Option<&mut Weight>, weighting: &Weighting, is_inclusive: bool) {
+        let per_unit = Grain::default().per_hundredth / self.precision.per_hundredth;
         match amount.filter(|_| weighting.curve.is_linear()) {
-            Some(votes) if weighting.basis == Basis::Tokens => *votes = self.precision.at_least(*votes),
-            Some(votes) => *votes = Weight(votes.0.div_ceil(Grain::default().per_hundredth / self.precision.per_hundredth)),
+            Some(votes) if weighting.basis == Basis::Tokens && is_inclusive => *votes = self.precision.at_least(*votes),
+            Some(votes) if weighting.basis == Basis::Tokens => *votes = self.precision.at_most(*votes),
+            Some(votes) => *votes = Weight(if is_inclusive { votes.0.div_ceil(per_unit) } else { votes.0 / per_unit }),
             None => {
                 let message = "expected shares of weight here, found a number of votes";
                 let hint = "the holdings are too large or too precise to be counted in votes: write a share, without `rounding`";
-                self.error_hint(&format!("{path}.{key}"), message, hint);
+                self.error_hint(path, message, hint);
             }
         }
     }

@@ -71,6 +71,11 @@ impl Grain {
         let parts = BigUint::from(votes.0) * ten_pow(self.places - DEFAULT_DECIMALS) * &self.factor;
         saturating_weight((parts + &self.divisor - 1_u8) / &self.divisor)
     }
+
+    /// The greatest weight that is no more than so many votes.
+    pub fn at_most(&self, votes: Weight) -> Weight {
+        saturating_weight(BigUint::from(votes.0) * ten_pow(self.places - DEFAULT_DECIMALS) * &self.factor / &self.divisor)
+    }
 }
 
 /// More than fits is more than there is.

@@ -12,7 +12,7 @@ use crate::world::attention::readers::Flags;
 use crate::world::attention::reading::JudgementContext;
 use crate::world::decisions::slot::Slot;
 use crate::world::{View, World};
-use folkmoot_base::dice::{Key, Purpose};
+use folkmoot_base::dice::{Key, Purpose, Stream};
 use folkmoot_base::math;
 use folkmoot_base::rules::Asks;
 use folkmoot_base::units::{PartyId, Ratio, Ticks};
@@ -22,15 +22,9 @@ use std::ops::Range;
 impl World<'_> {
     /// Notes who of a group will take part in the stage that opens, and when. Whoever has read the proposal does not wait.
     pub(in crate::world) fn schedule_turnout(&mut self, slot: Slot, group: usize, range: Range<usize>, turnout: Ratio) {
-        let (rule, state) = (&self.stage(slot).mechanism, &self.states[slot.idx()]);
-        let subject = match rule.is_joint() {
-            true => Key::NONE.nth(rule.ends(self.now).0.into()),
-            false => self.proposals.lineage[state.proposal.idx()].0,
-        };
-        let window = f64::from(state.stage_state.closes.since(self.now).0);
-        let mut stream = self.rng.stream(Purpose::Turnout, subject, self.scenario.groups[group].key, 0);
-        let (turnout, mut numbers) =
-            (turnout.value(), std::mem::take(&mut self.reading_queue.independent_schedule.bench.numbers));
+        let window = f64::from(self.stage_state(slot).closes.since(self.now).0);
+        let (mut stream, turnout) = self.turnout_draws(slot, group, turnout);
+        let mut numbers = std::mem::take(&mut self.reading_queue.independent_schedule.bench.numbers);
         // More than this come about once in a billion times.
         let most = turnout * range.len() as f64 + 6.0 * math::sqrt(range.len() as f64);
         self.states[slot.idx()].stage_state.expected.reserve(range.len().min(most as usize));
@@ -48,6 +42,20 @@ impl World<'_> {
         }
         self.reading_queue.independent_schedule.bench.numbers = numbers;
         self.states[slot.idx()].stage_state.expected.sort_unstable();
+    }
+
+    /// Returns the random numbers of a group's members for the open stage, and their turnout at the proposal's interest.
+    pub(super) fn turnout_draws(&self, slot: Slot, group: usize, turnout: Ratio) -> (Stream, f64) {
+        let (rule, state) = (&self.stage(slot).mechanism, &self.states[slot.idx()]);
+        let (subject, interest) = match rule.is_joint() {
+            true => (Key::NONE.nth(rule.ends(state.stage_state.opened).0.into()), 1.0),
+            false => (self.proposals.lineage[state.proposal.idx()].0, self.proposals.interest[state.proposal.idx()]),
+        };
+        let turnout = match interest.total_cmp(&1.0).is_eq() {
+            true => turnout.value(),
+            false => 1.0 - math::pow(1.0 - turnout.value(), interest),
+        };
+        (self.rng.stream(Purpose::Turnout, subject, self.scenario.groups[group].key, 0), turnout)
     }
 
     /// Those whose day it is read the proposal, and may act.

@@ -4,6 +4,7 @@ pub(super) mod ballot_review;
 pub(super) mod fixed_turnout;
 pub(super) mod independent_readers;
 pub(super) mod meetings;
+mod participation;
 pub(super) mod read_schedule;
 pub(super) mod readers;
 pub(super) mod reading;

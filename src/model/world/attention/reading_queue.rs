@@ -176,6 +176,13 @@ impl ReadingQueue {
         Some((item.finish_clock - desk.clock) * item.salience)
     }
 
+    /// Returns the attention that an item on the desk of a sharer still needs; `None` if it is not there.
+    pub(in crate::world) fn remaining_need(&self, party: PartyId, slot: Slot) -> Option<f64> {
+        let desk = &self.desks[self.index_by_party[party.idx()] as usize];
+        let item = desk.unread_items.iter().find(|item| item.slot == slot)?;
+        Some((item.finish_clock - desk.clock) * item.salience)
+    }
+
     /// Attention spent in a meeting or in judging is taken from the days that follow.
     pub(in crate::world) fn charge_attention(&mut self, party: PartyId, items: f64) {
         if self.has_desk(party) {

@@ -27,8 +27,10 @@ columns! {
         stakes: f64,
         /// What readers hold against it for the little money that it leaves, units of merit.
         strain: f64,
-        /// Attention that reading it takes, items: less, the more is at stake.
+        /// Attention that reading it takes, items: less, the more is at stake and the more interest it draws.
         need: f64,
+        /// The interest that all members take in it, as a factor on their attention: 1 without `salience`.
+        interest: f64,
         /// Probability that readers give to its being dishonest, before they have read it.
         doubt: f64,
         /// What all readers get wrong about it together, standard deviations of an error.

@@ -242,6 +242,7 @@ impl World<'_> {
             None => (worth, self.initial_scrutiny(source, idea.cost, idea.proposer), self.try_obstruct_proposal(idea.proposer)),
         };
 
+        let interest = self.draw_interest(idea.lineage);
         let table = &mut self.proposals;
         table.source.push(idea.source);
         table.version.push(self.root.route_version(self.version, source.kind));
@@ -252,7 +253,8 @@ impl World<'_> {
         table.size.push(idea.size);
         table.stakes.push(stakes);
         table.strain.push(strain);
-        table.need.push(need);
+        table.need.push(need / interest);
+        table.interest.push(interest);
         table.doubt.push(doubt);
         table.shared_error.push(idea.shared_error);
         table.told.push(false);
