@@ -54,6 +54,7 @@
 //! | [`export`] | final tables, plots and the page of a brief |
 //! | [`experiment`] | from a question to its answer: run, sweep, compare, sensitivity, brief |
 //! | [`stress`] | the search for attacks, and for the changes that help |
+//! | [`records`] | real voting records: import, recount, fit, backtest |
 //! | [`report`] | the result of each command, typed and serialisable |
 //! | [`cli`] | the command line, one module per command |
 //! | [`guide`] | pointers to the manual in `docs/`, and scripts that read result tables |
@@ -75,6 +76,7 @@
 
 pub use folkmoot_base::{dice, math, power, stats, text, units};
 pub use folkmoot_model::{agents, attack, control, drafting, engine, odd};
+pub use folkmoot_records as records;
 pub use folkmoot_study::{error, folder, plan, runs, stress};
 
 // These modules also answer to the old names of their items, which the documentation leaves out.

@@ -19,6 +19,7 @@ mod metrics;
 mod new;
 mod plot;
 pub mod power;
+mod records;
 mod replay;
 mod reports;
 mod rules;
@@ -44,6 +45,7 @@ use clap::error::ErrorKind;
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use failure::Failure;
 use output::Output;
+use records::{backtest, fit, import, recount};
 use reports::{balance_text, rule_effect, run_text, stage_table, trace_text};
 use std::ffi::OsString;
 use std::path::Path;
@@ -128,6 +130,10 @@ verbs! {
     Compare: compare,
     Stress: stress,
     Brief: brief,
+    Import: import,
+    Recount: recount,
+    Fit: fit,
+    Backtest: backtest,
     Validate: validate,
     Completions: completions,
     Man: man,

@@ -18,14 +18,15 @@ Examples:
   folkmoot new recall                     a small scenario that shows one rule
   folkmoot new beanstalk_experiment       an experiment, with its scenario beanstalk.toml
   folkmoot new --experiment               a template, experiment.toml, for partnership.toml
-  folkmoot new --experiment window.toml   the template under another name";
+  folkmoot new --experiment window.toml   the template under another name
+  folkmoot new --votes                    votes.csv, an invented record for `folkmoot import`";
 
 /// Write a scenario or an experiment to start from
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
     /// Name of a shipped scenario, experiment or file of limits; an experiment is written together with its scenarios
-    #[arg(required_unless_present_any = ["list", "experiment"])]
+    #[arg(required_unless_present_any = ["list", "experiment", "votes"])]
     preset: Option<String>,
     /// The file to write [default: PRESET.toml in the current folder]
     path: Option<PathBuf>,
@@ -36,10 +37,19 @@ pub struct Args {
     #[arg(long, value_name = "PATH", num_args = 0..=1, default_missing_value = "experiment.toml")]
     #[arg(conflicts_with_all = ["preset", "path", "list"])]
     experiment: Option<PathBuf>,
+    /// Write the ballots of an invented cooperative, to try `folkmoot import` on [default path: votes.csv]
+    #[arg(long, value_name = "PATH", num_args = 0..=1, default_missing_value = "votes.csv")]
+    #[arg(conflicts_with_all = ["preset", "path", "list", "experiment"])]
+    votes: Option<PathBuf>,
 }
 
 /// Does what the arguments say.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+    if let Some(path) = &args.votes {
+        write_new_file(include_str!("records/votes.csv"), path)?;
+        messages::say(&format!("wrote {0}; `folkmoot import {0} --out record` reads it", path.display()));
+        return Ok(ExitCode::SUCCESS);
+    }
     if let Some(path) = &args.experiment {
         write_new_file(STARTER, path)?;
         let scenario = path.with_file_name("partnership.toml");

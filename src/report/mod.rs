@@ -4,14 +4,18 @@
 //!
 //! | command | result |
 //! |---|---|
+//! | `backtest` | [`crate::records::Backtest`] |
 //! | `brief` | [`brief::BriefReport`] |
 //! | `check` | [`check::CheckReport`]; with `--dead`, [`check::InertParametersReport`] |
 //! | `compare` | [`CompareReport`] |
 //! | `discover` | [`DiscoveryReport`] |
 //! | `explain` | [`explain::ExplainReport`]; for two scenarios, [`explain::RuleDiffReport`] |
+//! | `fit` | [`crate::records::Fit`] |
+//! | `import` | [`crate::records::ImportSummary`] |
 //! | `metrics` | lists the registry [`crate::metrics::all`], or a scenario's [`crate::metrics::Columns`] |
 //! | `plot` | [`PlotReport`] |
 //! | `power` | [`power::PowerReport`]; for weights and a quota, [`power::sheet::Sheet`] |
+//! | `recount` | [`crate::records::Recount`] |
 //! | `replay` | [`replay::ReplayReport`] |
 //! | `rules` | lists and searches the registry [`crate::scenario::CATALOGUE`] |
 //! | `run` | [`RunReport`] |

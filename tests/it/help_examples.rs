@@ -10,8 +10,22 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
 /// Pages whose examples take too long for the ordinary suite. The empty name is the top-level page.
-const SLOW: [&str; 12] =
-    ["", "brief", "compare", "discover", "merge", "plot", "run", "sensitivity", "stress", "summarize", "validate", "verify"];
+const SLOW: [&str; 14] = [
+    "",
+    "backtest",
+    "brief",
+    "compare",
+    "discover",
+    "fit",
+    "merge",
+    "plot",
+    "run",
+    "sensitivity",
+    "stress",
+    "summarize",
+    "validate",
+    "verify",
+];
 
 /// Runs a shell command in a folder, with the program under test first on the path.
 #[expect(clippy::disallowed_methods, reason = "the gate chooses the program, and the shell finds it on the path")]

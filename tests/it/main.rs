@@ -63,6 +63,7 @@ mod plot_pages;
 mod power_at_rest;
 mod power_measures;
 mod random;
+mod records;
 mod reference;
 mod reform;
 mod registers;

@@ -224,3 +224,22 @@ fn a_missing_path_or_a_busy_port_is_an_ordinary_error() {
         assert!(code(&output) == 2 && stderr(&output).contains("hint:"), "{}", stderr(&output));
     }
 }
+
+#[test]
+fn exports_that_the_page_sends_become_a_record_and_a_scenario_or_nothing() {
+    use base64::prelude::{BASE64_STANDARD, Engine};
+    let server = Server::start();
+    let upload =
+        |text: &str| server.post("import", &json!({ "files": [{ "name": "v.csv", "content": BASE64_STANDARD.encode(text) }] }));
+    let (status, answer) = upload("name,price\ntea,3\n");
+    assert!(status == 400 && answer["error"].as_str().unwrap().contains("`name`, `price`"), "{answer}");
+    assert_eq!(server.post("open", &json!({ "record": "our-record" })).0, 400, "nothing was written");
+    let ballots = (0..12)
+        .map(|id| format!("{id},a,yes\n{id},b,no\n"))
+        .fold("proposal,voter,choice\n".to_owned(), |text, rows| text + &rows);
+    let (status, answer) = upload(&ballots);
+    assert!(status == 200 && answer["notice"].as_str().unwrap().contains("fitted to 12 decisions"), "{answer}");
+    assert_eq!(server.post("open", &json!({ "record": "../our-record" })).0, 400);
+    assert_eq!(server.post("open", &json!({ "record": "our-record" })).0, 200);
+    server.message("editor", |editor| editor["file"] == "our-record-2.toml");
+}

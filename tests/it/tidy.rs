@@ -100,7 +100,7 @@ fn files_are_short() {
 /// Between crates the compiler refuses a circle. Within one, modules are taken away that name none of those left, until none is left.
 #[test]
 fn the_modules_of_a_room_form_no_circle() {
-    for room in ["src/base", "src/model", "src/study"] {
+    for room in ["src/base", "src/model", "src/records", "src/study"] {
         let mut names: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
         let first_word = |text: &str| text.chars().take_while(|c| c.is_alphanumeric() || *c == '_').collect::<String>();
         for path in sources(room) {

@@ -4,10 +4,11 @@ use crate::cli::trace_text::wrapped_after;
 use clap::Command;
 
 /// Headings, each with its commands in the order of the listing.
-const COMMAND_GROUPS: [(&str, &[&str]); 5] = [
+const COMMAND_GROUPS: [(&str, &[&str]); 6] = [
     ("Write a scenario", &["serve", "new", "edit", "rules", "check", "explain"]),
     ("Run simulations", &["run", "compare", "stress", "trace", "sweep", "merge"]),
     ("Analyse", &["power", "brief", "summarize", "sensitivity", "discover", "plot", "metrics"]),
+    ("Use a real voting record", &["import", "recount", "fit", "backtest"]),
     ("Reproduce and validate", &["replay", "verify", "validate"]),
     ("Set up the shell", &["completions", "man"]),
 ];

@@ -25,6 +25,13 @@ enum Source {
     /// A shipped scenario, which is copied into the folder.
     Example(String),
     Answers(BTreeMap<String, String>),
+    /// A voting record in the folder, which is fitted.
+    Record(String),
+}
+
+#[derive(Deserialize)]
+struct Import {
+    files: Vec<start::record::Upload>,
 }
 
 #[derive(Deserialize)]
@@ -101,14 +108,15 @@ impl Workbench {
     pub fn post(&self, action: &str, body: &[u8]) -> Result<Reply, Rejection> {
         match action.split('/').collect::<Vec<&str>>()[..] {
             ["open"] => {
-                let path = match parse(body)? {
-                    Source::File(name) => folder::scenario_path(&name)?.to_owned(),
-                    Source::Example(name) => folder::create(&name, &start::example_text(&name)?)?,
-                    Source::Answers(answers) => folder::create("our-rules", &start::scenario_text(&answers)?)?,
+                let (path, notice) = match parse(body)? {
+                    Source::File(name) => (folder::scenario_path(&name)?.to_owned(), String::new()),
+                    Source::Example(name) => (folder::create(&name, &start::example_text(&name)?)?, String::new()),
+                    Source::Answers(answers) => (folder::create("our-rules", &start::scenario_text(&answers)?)?, String::new()),
+                    Source::Record(name) => start::record::from_folder(&name, self.threads)?,
                 };
-                self.open_file(&path)?;
-                self.change(|_, _| Ok(json!({})))
+                self.start((path, notice))
             }
+            ["import"] => self.start(start::record::from_uploads(parse::<Import>(body)?.files, self.threads)?),
             ["edit"] => self.change(|session, selection| parse::<Operation>(body)?.apply(session, selection).map(|()| json!({}))),
             ["select"] => self.change(|_, selection| parse(body).map(|new| selection.update(new)).map(|()| json!({}))),
             ["pin"] => self.change(|session, _| {
@@ -123,6 +131,12 @@ impl Workbench {
             ["jobs", id, "cancel"] => self.jobs.cancel(id).map(|()| Reply::Json(json!({}))),
             _ => Err(Rejection(StatusCode::NOT_FOUND, "There is no such request.".to_owned())),
         }
+    }
+
+    /// Opens a file, and answers with a notice about it.
+    fn start(&self, (path, notice): (PathBuf, String)) -> Result<Reply, Rejection> {
+        self.open_file(&path)?;
+        self.change(|_, _| Ok(json!({ "notice": notice })))
     }
 
     fn pair(&self) -> Result<Pair, Rejection> {

@@ -17,7 +17,8 @@ pub mod sweep;
 pub use drawing::Drawing;
 pub use final_outputs::finish;
 pub use plot_data::{
-    Bar, BarEnd, Beside, Chart, Dot, Effect, Head, Influence, Peel, Picture, Plane, Ranking, Region, Side, Spot, Track,
+    Bar, BarEnd, Beside, Chart, Dot, Effect, Head, Influence, Peel, Picture, Plane, Ranking, RecountChart, Region, Side, Spot,
+    Track,
 };
 pub use plot_formats::Plots;
 pub use rule_set::RuleSetSummary;

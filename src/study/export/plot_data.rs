@@ -61,6 +61,21 @@ pub enum Chart<'s> {
     Power(Vec<RuleSetSummary>),
     /// Power balance against throughput, a point per rule set. The title is derived from the data.
     PowerAndThroughput(Vec<RuleSetSummary>),
+    /// Past decisions under another rule, and the voters who were decisive.
+    Recount(RecountChart),
+}
+
+/// A voting record under the rule in force and under another. Each pair is in that order.
+#[derive(Clone, Debug, PartialEq)]
+pub struct RecountChart {
+    /// Whether there is another rule.
+    pub is_comparison: bool,
+    /// Whether the heights of the decisions are percentages of their quorum, rather than numbers of ballots.
+    pub has_quorum: bool,
+    /// For each decision: the share in favour, 0 to 1, its height, and whether it passes under each rule.
+    pub decisions: Vec<(f64, f64, [bool; 2])>,
+    /// Voters, and in how many decisions they were decisive under each rule.
+    pub decisive: Vec<(String, [usize; 2])>,
 }
 
 /// Rule sets by two numbers, the upright one in percent.

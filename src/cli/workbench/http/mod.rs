@@ -24,7 +24,9 @@ use tokio::net::TcpListener;
 use tokio::sync::Semaphore;
 
 const MAX_HEADER_BYTES: usize = 16 * 1024;
-const MAX_BODY_BYTES: usize = 1_000_000;
+/// The largest body, and the largest that carries exports of votes, in MB.
+const MAX_BODY_MB: usize = 1;
+const MAX_IMPORT_MB: usize = 40;
 const MAX_CONNECTIONS: usize = 32;
 
 /// The time allowed for the headers of a request, and again for its body.
@@ -38,6 +40,7 @@ pub fn start(listener: std::net::TcpListener, workbench: Arc<Workbench>) -> std:
         .route("/api/session", post(exchange_code).with_state(guard.clone()))
         .route("/api/library", get(async || answer(|| Ok(Reply::Json(start::library()))).await))
         .route("/api/files", get(async || answer(|| Ok(Reply::Json(start::files()))).await))
+        .route("/api/records", get(async || answer(|| Ok(Reply::Json(json!(start::record::records())))).await))
         .route("/api/events", get(stream_events))
         .route("/api/{*action}", post(act))
         .fallback(get(assets::serve))
@@ -67,19 +70,19 @@ async fn accept_connections(listener: TcpListener, router: Router) {
     }
 }
 
-async fn read_body(request: Request) -> Result<Bytes, Rejection> {
-    let read = tokio::time::timeout(READ_TIMEOUT, to_bytes(request.into_body(), MAX_BODY_BYTES)).await;
+async fn read_body(request: Request, max_mb: usize) -> Result<Bytes, Rejection> {
+    let read = tokio::time::timeout(READ_TIMEOUT, to_bytes(request.into_body(), max_mb * 1_000_000)).await;
     let read = read.map_err(|_| Rejection(StatusCode::REQUEST_TIMEOUT, "The request took too long to arrive.".to_owned()))?;
-    read.map_err(|_| Rejection(StatusCode::PAYLOAD_TOO_LARGE, "The request is larger than 1 MB.".to_owned()))
+    read.map_err(|_| Rejection(StatusCode::PAYLOAD_TOO_LARGE, format!("The request is larger than {max_mb} MB.")))
 }
 
 async fn exchange_code(State(guard): State<Arc<Guard>>, request: Request) -> Result<Reply, Rejection> {
-    let body: Value = parse(&read_body(request).await?)?;
+    let body: Value = parse(&read_body(request, MAX_BODY_MB).await?)?;
     Ok(Reply::Json(json!({ "token": guard.exchange(body["code"].as_str().unwrap_or_default())? })))
 }
 
 async fn act(State(workbench): State<Arc<Workbench>>, Path(action): Path<String>, request: Request) -> Result<Reply, Rejection> {
-    let body = read_body(request).await?;
+    let body = read_body(request, if action == "import" { MAX_IMPORT_MB } else { MAX_BODY_MB }).await?;
     answer(move || workbench.post(&action, &body)).await
 }
 

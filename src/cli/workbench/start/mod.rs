@@ -1,6 +1,7 @@
-//! The start page: the shipped examples, the scenarios of the folder, and the questions.
+//! The start page: the shipped examples, the scenarios and voting records of the folder, and the questions.
 
 mod questions;
+pub mod record;
 
 pub use questions::scenario_text;
 

@@ -1,4 +1,4 @@
-// The start page: six questions, the examples, and the scenarios of the folder.
+// The start page: six questions, a voting record, the examples, and the scenarios of the folder.
 
 /** @import { Example, Field, Library } from './types' */
 import { call } from './api.js'
@@ -7,15 +7,63 @@ import { attempt, change, send, state } from './store.js'
 
 export async function showStart() {
   change({ isAtStart: true, notice: '' })
-  const loaded = await attempt(Promise.all([state.library ?? call('library'), call('files')]))
-  if (loaded) change({ library: loaded[0], files: loaded[1] })
+  const loaded = await attempt(Promise.all([state.library ?? call('library'), call('files'), call('records')]))
+  if (loaded) change({ library: loaded[0], files: loaded[1], records: loaded[2] })
 }
 
+/** What fits the server's limit once it is in Base64. */
+const MAX_UPLOAD_BYTES = 29_000_000
+
 /** @param {object} source */
-async function open(source) {
+async function open(source, action = 'open') {
   const { editor } = state.topics
   if (editor?.is_unsaved && !confirm(`Discard the unsaved edits of ${editor.file}?`)) return
-  if (await send('open', source)) change({ isAtStart: false, tab: 'Rules' })
+  const answer = await send(action, source)
+  if (answer) change({ isAtStart: false, tab: 'Rules', notice: answer.notice })
+}
+
+/** @param {() => Promise<unknown>} work Takes some seconds, during which the page says so. */
+async function whileFitting(work) {
+  if (state.isFitting) return
+  change({ isFitting: true })
+  await attempt(work())
+  change({ isFitting: false })
+}
+
+/**
+ * @param {File} file
+ * @returns {Promise<{ name: string, content: string }>}
+ */
+function encode(file) {
+  return new Promise((done, fail) => {
+    const reader = Object.assign(new FileReader(), { onerror: fail })
+    reader.onload = () => done({ name: file.name, content: String(reader.result).split(';base64,')[1] ?? '' })
+    reader.readAsDataURL(file)
+  })
+}
+
+/** @param {Event} event */
+function upload(event) {
+  const input = /** @type {HTMLInputElement} */ (event.target)
+  const files = [...(input.files ?? [])]
+  input.value = ''
+  if (files.reduce((bytes, file) => bytes + file.size, 0) > MAX_UPLOAD_BYTES) {
+    change({ notice: 'These files exceed 29 MB. Import them with the command folkmoot import; the record is then listed here.' })
+  } else if (files.length > 0) {
+    whileFitting(async () => open({ files: await Promise.all(files.map(encode)) }, 'import'))
+  }
+}
+
+function recordView() {
+  const fitRecord = (/** @type {string} */ record) => button(record, () => whileFitting(() => open({ record })), { class: 'link' })
+  return h('div.record', {},
+    h('div.line.head', {}, h('h2', {}, 'Or start from your past votes'), h('small', {}, 'They stay on this computer.')),
+    h('label', {},
+      h('small', {}, 'Choose exports from Snapshot, a Governor, Tally or Loomio, ',
+        'or a table with the columns proposal, voter, choice and weight. For any other table, add its mapping.'),
+      h('input', { type: 'file', multiple: true, onchange: upload })),
+    state.records.map((record) => h('div.entry', {}, fitRecord(record), h('small', {}, 'a record in this folder'))),
+    h('p.small', { role: 'status' }, state.isFitting ? 'Fitting a scenario to the votes…' : ''))
 }
 
 export function startView() {
@@ -25,7 +73,7 @@ export function startView() {
     h('h1', {}, 'Try your rules before you adopt them'),
     h('p.lead', {}, 'See who really holds power, how much gets done, and how much a dishonest insider could take.'),
     library && h('div.halves', {},
-      questions(library),
+      h('div', {}, questions(library), recordView()),
       h('div', {},
         h('div.line.head', {}, h('h2', {}, 'Or start from an example'), h('small', {}, 'You work on a copy in this folder.')),
         h('div.examples', {}, library.featured.map(card)),

@@ -35,6 +35,9 @@ export const state = {
   library: null,
   /** @type {{ name: string, title: string }[]} */
   files: [],
+  /** The voting records in the folder. @type {string[]} */
+  records: [],
+  isFitting: false,
   search: '',
 }
 

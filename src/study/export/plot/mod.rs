@@ -7,6 +7,7 @@
 //!   power  throughput  delay_and_errors  money  people                one file per plot
 //!   survey  effects  prim_boxes  sensitivity  tornado                 the same for sweeps, comparisons and analyses
 //!   power_and_throughput                                              several rule sets
+//!   recount                                                           a voting record
 //!   scenario_page  multi_scenario_page  panel  legend                 shared layout
 //!   lines  ribbon  small_multiples  interval_rows  trend  phases      kinds of panel
 //!   power_bars  stage_flow
@@ -40,6 +41,7 @@ mod power;
 mod power_and_throughput;
 mod power_bars;
 mod prim_boxes;
+mod recount;
 mod ribbon;
 mod routes;
 mod run_data;
@@ -89,6 +91,7 @@ pub fn draw(picture: &Picture) -> Result<String, Error> {
         Chart::Boxes(boxes) => prim_boxes::draw(picture, boxes),
         Chart::Influences(outcomes) => sensitivity::draw(picture, outcomes),
         Chart::Planes(planes) => scatter::draw(picture, planes),
+        Chart::Recount(chart) => recount::draw(picture, chart),
         Chart::Routes(charts) => routes::draw(picture, charts),
         Chart::Tornadoes(outcomes) => tornado::draw(picture, outcomes),
     }

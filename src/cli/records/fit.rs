@@ -1,0 +1,80 @@
+//! `folkmoot fit`: writes a scenario whose members vote as those of a record did.
+
+use super::{RecordArgs, SimulationArgs, estimates_line, left_out_line, paragraph};
+use crate::cli::command_line::file_name;
+use crate::cli::number_format::{aligned_table, count, header_row};
+use crate::cli::{Failure, Output, messages};
+use crate::folder::{refuse_old, write_new};
+use crate::records::{Fit, fit};
+use crate::text::quoted;
+use folkmoot_base::format::percent;
+use std::path::PathBuf;
+use std::process::ExitCode;
+
+const EXAMPLES: &str = "\
+Examples:
+  folkmoot new --votes
+  folkmoot import votes.csv --out record
+  folkmoot fit record --out ours.toml      also writes ours_voters.csv
+  folkmoot run ours.toml
+
+Fitted are each voter's turnout and weight, support, salience and rally, and the rate and length of
+votes. The rule is the record's rule.toml. Each value in the scenario is marked fitted or assumed.
+`folkmoot backtest` shows how well such a fit forecasts.";
+
+/// What a fit cannot show.
+pub const CAVEAT: &str = "Ballots show support, not merit: whatever the scenario reports about harm, theft or good proposals \
+                          blocked is assumed, not fitted.";
+
+/// Write a scenario whose members vote as those of a record did
+#[derive(clap::Args)]
+#[command(after_help = EXAMPLES)]
+pub struct Args {
+    #[command(flatten)]
+    record: RecordArgs,
+    /// The scenario to write; its table of voters is written beside it
+    #[arg(long, value_name = "FILE.toml")]
+    out: PathBuf,
+    /// Overwrite both files
+    #[arg(long)]
+    force: bool,
+    #[command(flatten)]
+    simulation: SimulationArgs,
+    /// Print one JSON object instead of text
+    #[arg(long)]
+    json: bool,
+}
+
+pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+    let shown = args.out.display().to_string();
+    let Some(stem) = shown.strip_suffix(".toml").filter(|_| !args.out.is_dir()) else {
+        return Err(Failure::wrong(
+            "the command line",
+            &format!("`{shown}`"),
+            "the name of a `.toml` file",
+            "write `--out ours.toml`",
+        ));
+    };
+    let (table, hint) =
+        (PathBuf::from(format!("{stem}_voters.csv")), "`--force` overwrites it, `--out FILE.toml` writes elsewhere");
+    [&args.out, &table].into_iter().try_for_each(|path| refuse_old(path, args.force, hint))?;
+    let fitted = fit(&args.record.open()?, &file_name(&table), &args.simulation.options(&args.record))?;
+    let had_table = table.exists();
+    write_new(&table, &fitted.voter_table)?;
+    write_new(&args.out, fitted.scenario.as_bytes()).inspect_err(|_| drop((!had_table).then(|| std::fs::remove_file(&table))))?;
+    Output::new(args.json, || text(&fitted), || &fitted).print()?;
+    messages::say(&format!("wrote {shown} and {}; `folkmoot run {}` runs it", table.display(), quoted(&shown)));
+    Ok(ExitCode::SUCCESS)
+}
+
+fn text(fitted: &Fit) -> String {
+    let basis =
+        format!("Fitted to {} decisions of {}.", fitted.estimates.decisions, count(fitted.estimates.voters, "voter", "voters"));
+    let small =
+        if fitted.is_small { " With fewer than 60 decisions the estimates are rough, and cannot be backtested." } else { "" };
+    let rows = ["  meet the quorum", "  pass"].into_iter().enumerate().skip(usize::from(fitted.estimates.rally.is_none()));
+    let rows = rows.map(|(at, what)| vec![what.to_owned(), percent(fitted.recorded[at]), percent(fitted.simulated[at])]);
+    let table = aligned_table([header_row("  proposals that,recorded,simulated")].into_iter().chain(rows));
+    let head = paragraph(&(basis + small), "") + &left_out_line(&fitted.left_out) + &estimates_line(&fitted.estimates);
+    format!("{head}\n{table}\n{}", paragraph(CAVEAT, ""))
+}

@@ -1,0 +1,161 @@
+//! `folkmoot import`: reads exports of past votes into a record.
+
+use super::{nonzero, paragraph, report};
+use crate::cli::number_format::{aligned_table, count, header_row, more_line};
+use crate::cli::{Failure, Output};
+use crate::folder::{refuse_old, refuse_results};
+use crate::records::{ImportSummary, Record, import};
+use folkmoot_base::format::{percent, trimmed};
+use std::path::{Path, PathBuf};
+use std::process::ExitCode;
+
+const EXAMPLES: &str = "\
+Examples:
+  folkmoot new --votes                     writes votes.csv, an invented record
+  folkmoot import votes.csv --out record
+  printf 'Name,Roof,Budget\\nAda,J,N\\nBen,J,\\n' > minutes.csv
+  printf '[ballots]\\nvoter = \"Name\"\\n[words]\\nyes = \"J\"\\nno = \"N\"\\n' > minutes.toml
+  folkmoot import minutes.csv --map minutes.toml --out minutes
+
+These need no mapping: Snapshot's CSV reports and JSON, Governor events, Tally's JSON, Loomio's
+poll CSV and group JSON, and a table with the columns `proposal`, `voter`, `choice` and optionally
+`weight`, `time`, `quorum` and `outcome`. Anything else, as CSV, a workbook or JSON, needs one.
+
+A mapping is a TOML file whose values are the headings of columns:
+  [ballots]    proposal, voter, choice, weight, time, decimals
+               agrees_with: a ballot is yes if its choice equals this column
+               for a wide table, only `voter` or `proposal`; every other column holds choices,
+               unless `ignore` lists it or it does not fit `columns = \"Motion {}\"`
+  [proposals]  proposal, opens, closes, duration, kind, options, quorum, electorate, stated_yes,
+               stated_no, stated_weight, stated_ballots, outcome, decimals
+               polls, open, kinds.NAME: conditions such as { column = \"Type\", is = [\"poll\"] }
+  [holders]    voter, weight, decimals
+  [words]      yes, no, abstain, absent, not_a_member: lists of words; \"*\" is any other word
+  [outcomes]   passed, failed, open, cancelled, unknown: likewise
+  [rule]       the rule in force, with the keys of `folkmoot help recount`
+  at the top   decimals, decimal_mark, time_format, snapshot_type
+In JSON, nested keys are joined by dots, and the keys of an object of objects are the column `key`.
+
+It writes proposals.csv, ballots.csv, problems.csv and rule.toml, and holders.csv for a register.";
+
+/// Discrepancies that are listed on the screen.
+const MAX_LISTED: usize = 5;
+
+/// Read exports of past votes into a record, and check that they add up
+#[derive(clap::Args)]
+#[command(after_help = EXAMPLES)]
+pub struct Args {
+    /// Files of ballots and proposals, or folders of them
+    #[arg(required = true)]
+    files: Vec<PathBuf>,
+    /// Folder for the record
+    #[arg(long, value_name = "DIR")]
+    out: PathBuf,
+    /// TOML file that says what the columns and words mean
+    #[arg(long, value_name = "FILE", alias = "mapping")]
+    map: Option<PathBuf>,
+    /// Replace an existing record
+    #[arg(long)]
+    force: bool,
+    /// Print one JSON object instead of text
+    #[arg(long)]
+    json: bool,
+}
+
+pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+    if args.out.exists() && !args.out.is_dir() {
+        return Err(Failure::wrong(
+            &args.out.display().to_string(),
+            "a file",
+            "a folder for the record",
+            "choose another `--out DIR`",
+        ));
+    }
+    refuse_results(&args.out)?;
+    let hint = "`--force` replaces it, `--out DIR` writes elsewhere";
+    Record::FILES.iter().try_for_each(|name| refuse_old(&args.out.join(name), args.force, hint))?;
+    let imported = import(&args.files, args.map.as_deref())?;
+    report(&imported.notes);
+    let output = Output::new(args.json, || text(&imported.summary, &args.out), || &imported.summary);
+    imported.files().into_iter().fold(output, |output, (name, bytes)| output.file(name, bytes)).deliver(&args.out, &args.out)
+}
+
+fn text(summary: &ImportSummary, out: &Path) -> String {
+    let ImportSummary { proposals, decided, polls, ballots, .. } = *summary;
+    let (ballots_read, voters) = (count(summary.ballots_read, "ballot", "ballots"), count(summary.voters, "voter", "voters"));
+    let source = format!("{} ({})", count(summary.files, "file", "files"), summary.formats.join(", "));
+    let kinds = [
+        (decided - polls, "decided by yes or no"),
+        (polls, "decided among options"),
+        (summary.open, "open"),
+        (summary.cancelled, "cancelled"),
+    ];
+    let dropped = [
+        (summary.without_proposal, "on proposals that the table of proposals lacks"),
+        (summary.repeated, "repeated"),
+        (summary.replaced, "replaced or revoked"),
+    ];
+    let kept = [(summary.zero_weight, "of weight zero"), (summary.without_choice, "whose choice is encrypted or empty")];
+    let sentence = |start: &str, parts: String| if parts.is_empty() { parts } else { format!("{start}{parts}.\n") };
+    let sentences = [
+        format!("Read {ballots_read} of {voters} from {source}.\n"),
+        sentence(
+            &format!(
+                "The record has {} and {}: ",
+                count(ballots, "ballot", "ballots"),
+                count(proposals, "proposal", "proposals")
+            ),
+            nonzero(&kinds),
+        ),
+        sentence("Ballots dropped: ", nonzero(&dropped)),
+        sentence("Ballots kept: ", nonzero(&kept)),
+        sentence(
+            "Also read: ",
+            nonzero(&[(summary.absent, "marked as absent"), (summary.holders, "in the register of holders")]),
+        ),
+        sentence("Decided proposals without any ballot: ", nonzero(&[(summary.without_ballots, "")]).trim_end().to_owned()),
+    ];
+    let numbered =
+        "Choices that are numbers or names are read as options. If some mean yes and no, list them under `[words]` in a mapping.";
+    let numbered = if polls == decided && polls > 0 { paragraph(numbered, "") } else { String::new() };
+    let rule = match summary.is_rule_assumed {
+        true => format!("The rule in force is assumed; correct it in {}:", out.join("rule.toml").display()),
+        false => "The rule in force:".to_owned(),
+    };
+    format!(
+        "{}{numbered}{}\n{rule}\n{}",
+        paragraph(&sentences.concat(), ""),
+        discrepancies(summary),
+        paragraph(&summary.rule, "  ")
+    )
+}
+
+fn discrepancies(summary: &ImportSummary) -> String {
+    if summary.incomplete == 0 {
+        return String::new();
+    }
+    let missing = summary
+        .weight_missing
+        .filter(|share| *share > 0.0)
+        .map(|share| format!(" Of the stated weight, {} is missing.", percent(share)));
+    let empty =
+        Some(summary.ballots_missing).filter(|n| *n > 0).map(|n| format!(" For {n} of them there are no ballots at all."));
+    let warning = format!(
+        "The ballots of {} of the {} are missing or do not add up to the stated totals, so the export may be truncated.{}{} Such proposals are left out of \
+         `recount`, `fit` and `backtest` unless `--incomplete` is given.",
+        summary.incomplete,
+        count(summary.decided, "decided proposal", "decided proposals"),
+        empty.unwrap_or_default(),
+        missing.unwrap_or_default(),
+    );
+    let rows = summary.discrepancies.iter().take(MAX_LISTED).map(|it| {
+        vec![
+            format!("  {}", crate::text::shortened(&it.proposal, 30)),
+            it.total.clone(),
+            it.stated.map_or("none".to_owned(), |stated| trimmed(stated.votes(), 4)),
+            trimmed(it.found.votes(), 4),
+        ]
+    });
+    let table = aligned_table([header_row("  proposal,total,stated,in the ballots")].into_iter().chain(rows));
+    format!("\n{}{table}{}", paragraph(&warning, ""), more_line(summary.discrepancies.len(), MAX_LISTED, "more in problems.csv"))
+}

@@ -1,0 +1,145 @@
+//! The text of `folkmoot recount`.
+
+use super::{left_out_line, paragraph};
+use crate::cli::number_format::{aligned_table, count, header_row, more_line};
+use crate::records::{Cause, Counted, Decision, Poll, Recount, Reproduction};
+use crate::text::shortened;
+use folkmoot_base::format::{trimmed, whole_percent};
+
+/// Rows of a list that are shown; the tables have them all.
+const MAX_LISTED: usize = 10;
+
+/// Letters of an id or a name that are shown.
+const ID_WIDTH: usize = 24;
+
+pub fn render(report: &Recount, has_other: bool) -> String {
+    let rule = format!("\nThe rule in force:\n{}", paragraph(&report.rules[0], "  "));
+    let in_force = [reproduction(report), left_out_line(&report.left_out), rounding(report), rule];
+    let changes = if has_other {
+        format!("\nThe new rule:\n{}\n{}", paragraph(&report.rules[1], "  "), changes(report))
+    } else {
+        String::new()
+    };
+    in_force.concat() + &changes + &polls(report, has_other) + &decisive(report, has_other)
+}
+
+/// Says in one sentence what the other rule changes.
+pub fn headline(report: &Recount) -> String {
+    let n_changed = report.decisions.iter().filter(|decision| decision.changed_by.is_some()).count();
+    let all = count(report.decisions.len(), "decision", "decisions");
+    format!("{n_changed} of {all} would have gone differently, if everybody had voted as they did")
+}
+
+fn reproduction(report: &Recount) -> String {
+    let agreement = |Reproduction { stated, differing }: &Reproduction| format!("{} of {stated}", stated - differing.len());
+    let Reproduction { stated, differing } = &report.reproduction;
+    let mut text = match stated {
+        0 => "The record states no outcomes, so the rule in force cannot be checked against it.".to_owned(),
+        _ => format!("The rule in force reproduces {} recorded outcomes.", agreement(&report.reproduction)),
+    };
+    if !differing.is_empty() {
+        let ids = Vec::from_iter(differing.iter().take(3).map(|id| shortened(id, ID_WIDTH))).join(", ");
+        text += &format!(" It differs in {ids}{}.", if differing.len() > 3 { " and others" } else { "" });
+    }
+    if report.reproduction_of_incomplete.stated > 0 {
+        text += &format!(" Among the incomplete proposals it reproduces {}.", agreement(&report.reproduction_of_incomplete));
+    }
+    if !report.decisions.is_empty() {
+        text += &format!(" It passes {} of {}.", report.passed[0], count(report.decisions.len(), "decision", "decisions"));
+    }
+    paragraph(&text, "")
+}
+
+fn rounding(report: &Recount) -> String {
+    let close = report.decisions.iter().filter(|decision| decision.counts.iter().any(|counted| counted.depends_on_rounding));
+    match Vec::from_iter(close.map(|decision| decision.proposal.as_str())).join(", ") {
+        none if none.is_empty() => none,
+        ids => paragraph(&format!("Rounding beyond the eighteenth digit could decide the outcome of {ids}."), ""),
+    }
+}
+
+fn changes(report: &Recount) -> String {
+    if report.decisions.is_empty() {
+        return String::new();
+    }
+    let list = |cause, heading: &str, caveat: &str| {
+        let changed = Vec::from_iter(report.decisions.iter().filter(|decision| decision.changed_by == Some(cause)));
+        let n_failing = changed.iter().filter(|decision| decision.counts[0].passes).count();
+        if changed.is_empty() {
+            return format!("\n{heading}: none.\n");
+        }
+        let header = header_row("  proposal,would,yes to no,quorum,new yes to no,new quorum");
+        let table =
+            aligned_table([header].into_iter().chain(changed.iter().take(MAX_LISTED).map(|decision| change_row(decision))));
+        let summary = format!("{heading}: {n_failing} would fail and {} would pass.{caveat}", changed.len() - n_failing);
+        format!("\n{}{table}{}", paragraph(&summary, ""), more_line(changed.len(), MAX_LISTED, "more in decisions.csv"))
+    };
+    let caveat = " People react to a quorum, so under the new one their turnout would probably have differed.";
+    paragraph(&format!("{}. The new rule passes {}.", headline(report), report.passed[1]), "")
+        + &list(Cause::Quorum, "Changed by the quorum", caveat)
+        + &list(Cause::Majority, "Changed by the majority", "")
+}
+
+fn change_row(decision: &Decision) -> Vec<String> {
+    let votes = |votes: f64| trimmed(votes, if votes < 100.0 { 2 } else { 0 });
+    let cells = |counted: &Counted| {
+        // Rounded down, so that 100 % is shown only for a quorum that is met.
+        let quorum =
+            counted.quorum_reached.map_or("none".to_owned(), |reached| format!("{} %", trimmed((100.0 * reached).floor(), 0)));
+        [format!("{} to {}", votes(counted.yes.votes()), votes(counted.no.votes())), quorum]
+    };
+    let start = [
+        format!("  {}", shortened(&decision.proposal, ID_WIDTH)),
+        if decision.counts[1].passes { "pass" } else { "fail" }.to_owned(),
+    ];
+    start.into_iter().chain(decision.counts.iter().flat_map(cells)).collect()
+}
+
+/// Names the options that lead a poll under one of the rules.
+pub fn leaders(poll: &Poll, rule: usize) -> String {
+    let label = |option: &u32| poll.options.get(*option as usize - 1).cloned().unwrap_or_else(|| option.to_string());
+    Vec::from_iter(poll.leaders[rule].iter().map(label)).join(" = ")
+}
+
+fn polls(report: &Recount, has_other: bool) -> String {
+    let (all, changed) =
+        (count(report.polls.len(), "poll", "polls"), Vec::from_iter(report.polls.iter().filter(|poll| poll.is_changed)));
+    if report.polls.is_empty() {
+        return String::new();
+    } else if !has_other {
+        return format!("\nThe leading options of {all} are in polls.csv.\n");
+    }
+    let summary = format!("Another option would have led in {} of {all}, if everybody had voted as they did.", changed.len());
+    let rows = changed
+        .iter()
+        .take(MAX_LISTED)
+        .map(|poll| vec![format!("  {}", shortened(&poll.proposal, ID_WIDTH)), leaders(poll, 0), leaders(poll, 1)]);
+    let header = (!changed.is_empty()).then(|| header_row("  poll,led,would lead"));
+    let table = aligned_table(header.into_iter().chain(rows));
+    format!("\n{}{table}{}", paragraph(&summary, ""), more_line(changed.len(), MAX_LISTED, "more in polls.csv"))
+}
+
+fn decisive(report: &Recount, has_other: bool) -> String {
+    if report.decisions.is_empty() {
+        return String::new();
+    } else if report.decisive.is_empty() {
+        return "\nNo single ballot decided an outcome.\n".to_owned();
+    }
+    let n_columns = if has_other { 4 } else { 3 };
+    let rows = report.decisive.iter().take(MAX_LISTED).map(|voter| {
+        let share = |n: usize| format!("{n} ({})", whole_percent(n as f64 / report.decisions.len() as f64));
+        vec![
+            format!("  {}", shortened(&voter.voter, ID_WIDTH)),
+            voter.ballots.to_string(),
+            share(voter.decisive[0]),
+            share(voter.decisive[1]),
+        ]
+    });
+    let rows =
+        [header_row("  voter,ballots,rule in force,new rule")].into_iter().chain(rows).map(|row| row[..n_columns].to_vec());
+    let more = more_line(report.decisive.len(), MAX_LISTED, "more in decisive.csv");
+    format!(
+        "\nWho was decisive: decisions that would have had the other outcome without the voter's ballot\n{}{more}",
+        aligned_table(rows)
+    )
+}

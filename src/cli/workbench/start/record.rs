@@ -1,0 +1,92 @@
+//! Starts from a voting record: one in the opened folder, or exports that the page sends.
+
+use crate::cli::records::fit::CAVEAT;
+use crate::cli::workbench::folder;
+use crate::cli::workbench::rejection::Rejection;
+use crate::folder::{leave, write_new};
+use crate::records::{Fit, FitOptions, Record, fit, import_contents};
+use crate::scenario::Problems;
+use base64::prelude::{BASE64_STANDARD, Engine};
+use serde::Deserialize;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+/// A file that the user has chosen.
+#[derive(Deserialize)]
+pub struct Upload {
+    name: String,
+    /// In Base64.
+    content: String,
+}
+
+/// A fitted scenario, and what the user should know about it.
+pub type Started = (PathBuf, String);
+
+/// Lists the records directly in the folder, by name.
+pub fn records() -> Vec<String> {
+    let names = fs::read_dir(".").into_iter().flatten().flatten().filter_map(|entry| entry.file_name().into_string().ok());
+    let is_inside = |name: &String| Record::FILES.iter().all(|file| folder::contains(&Path::new(name).join(file)));
+    let mut records: Vec<String> = names.filter(is_inside).filter(|name| Record::is_in(Path::new(name))).collect();
+    records.sort();
+    records
+}
+
+/// Fits a record of the folder.
+pub fn from_folder(name: &str, threads: usize) -> Result<Started, Rejection> {
+    if !records().iter().any(|known| known == name) {
+        return Err(Rejection::invalid(format!("There is no record {name} in the opened folder.")));
+    }
+    let ((record, _), stem) = (Record::open(Path::new(name)).map_err(with_place)?, free_stem(name, false));
+    let fitted = fit_as(&record, &stem, threads)?;
+    Ok((save(&fitted, &stem)?, notice(&fitted, "")))
+}
+
+/// Imports exports into a new record, and fits it. Nothing is written unless both succeed.
+pub fn from_uploads(uploads: Vec<Upload>, threads: usize) -> Result<Started, Rejection> {
+    let decode = |Upload { name, content }| BASE64_STANDARD.decode(content).map(|bytes| (name, bytes));
+    let files =
+        uploads.into_iter().map(decode).collect::<Result<_, _>>().map_err(|_| Rejection::invalid("A file is not in Base64."))?;
+    let (imported, stem) = (import_contents(files).map_err(with_place)?, free_stem("our-record", true));
+    let fitted = fit_as(&imported.record, &stem, threads)?;
+    leave(Path::new(&stem), &imported.files(), false)?;
+    let summary = &imported.summary;
+    let dropped = match summary.ballots_read - summary.ballots {
+        0 => String::new(),
+        n => format!(" Ballots dropped: {n}; see {stem}/problems.csv."),
+    };
+    let rule = if summary.is_rule_assumed { " The voting rule is assumed: check it." } else { "" };
+    Ok((save(&fitted, &stem)?, notice(&fitted, &(dropped + rule))))
+}
+
+/// Names the file and row of the first problem, which the page cannot show otherwise.
+fn with_place(problems: Problems) -> Rejection {
+    let place = problems.0.first().map(|problem| problem.place()).unwrap_or_default();
+    Rejection::invalid(format!("{}: {}", crate::text::capital(&place), Rejection::from(problems).1))
+}
+
+/// Returns a name, with a number if need be, under which there is no scenario and no table of voters yet, nor a folder if asked.
+fn free_stem(name: &str, needs_folder: bool) -> String {
+    let is_free = |stem: &String| {
+        let names = [format!("{stem}.toml"), format!("{stem}_voters.csv")].into_iter().chain(needs_folder.then(|| stem.clone()));
+        names.map(fs::symlink_metadata).all(|found| found.is_err())
+    };
+    (1..).map(|n| if n == 1 { name.to_owned() } else { format!("{name}-{n}") }).find(is_free).expect("numbers do not end")
+}
+
+fn fit_as(record: &Record, stem: &str, threads: usize) -> Result<Fit, Rejection> {
+    fit(record, &format!("{stem}_voters.csv"), &FitOptions { seed: 1, threads, ..FitOptions::default() }).map_err(with_place)
+}
+
+fn save(fitted: &Fit, stem: &str) -> Result<PathBuf, Rejection> {
+    write_new(Path::new(&format!("{stem}_voters.csv")), &fitted.voter_table)?;
+    Ok(folder::create(stem, &fitted.scenario)?)
+}
+
+fn notice(fitted: &Fit, of_import: &str) -> String {
+    let incomplete = match fitted.left_out.incomplete {
+        0 => String::new(),
+        n => format!(" Proposals left out because their ballots do not add up: {n}."),
+    };
+    let (decisions, small) = (fitted.estimates.decisions, if fitted.is_small { ", which is few" } else { "" });
+    format!("Turnout, weights and support are fitted to {decisions} decisions{small}.{incomplete}{of_import} {CAVEAT}")
+}

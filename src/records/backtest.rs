@@ -1,0 +1,178 @@
+//! Fits the first two thirds of a record, forecasts the rest with the engine, and scores that beside resampling the past.
+
+use crate::count::{Tally, Terms};
+use crate::fit::forecast::{Forecast, chances, measures};
+use crate::fit::history::{Observed, observe};
+use crate::fit::{Estimates, FitOptions, MIN_RELIABLE_DECISIONS, Model, ensure_enough, with_model};
+use crate::record::{LeftOut, Record};
+use crate::scores::brier;
+use folkmoot_base::dice::{Dice, Key, Purpose};
+use folkmoot_base::stats::quantile;
+use folkmoot_model::scenario::Problems;
+use serde::Serialize;
+
+/// The decisions that the second baseline resamples.
+const RECENT: usize = 20;
+
+/// Intervals come from so many resamples of blocks of so many consecutive decisions.
+const RESAMPLES: usize = 2_000;
+const BLOCK: usize = 10;
+
+/// An outcome hardly varies if it, or its opposite, is rarer than this among the held-out decisions.
+const MIN_OUTCOME_SHARE: f64 = 0.05;
+
+/// A threshold that few decisions have still gets this share of a forecast's draws.
+const MIN_DRAWS_SHARE: f64 = 0.25;
+
+const SCORES: [&str; 4] = ["ballots", "weight", "quorum_met", "passed"];
+
+/// The result of `folkmoot backtest`.
+#[derive(Clone, Debug, Serialize)]
+pub struct Backtest {
+    /// What was fitted to the earlier decisions.
+    pub estimates: Estimates,
+    /// The number of later decisions, which were forecast.
+    pub held_out: usize,
+    /// The proposals that were not used; nor are polls.
+    pub left_out: LeftOut,
+    /// The mean scores of the forecasts.
+    pub scores: Vec<Score>,
+    /// How often the 80 % intervals held.
+    pub coverage: Vec<Coverage>,
+}
+
+/// A mean score over the held-out decisions; lower is better.
+#[derive(Clone, Debug, Serialize)]
+pub struct Score {
+    /// `ballots` and `weight` are continuous ranked probability scores, of the logarithm of one more than the number of ballots and of
+    /// the weight cast over its fitted mean. `quorum_met` and `passed` are Brier scores.
+    pub name: &'static str,
+    /// The score of the fitted scenario.
+    pub model: f64,
+    /// That of resampling all fitted decisions.
+    pub resampling: Comparison,
+    /// That of resampling the last twenty of them.
+    pub last_20: Comparison,
+}
+
+/// A baseline beside the model.
+#[derive(Clone, Copy, Debug, Serialize)]
+pub struct Comparison {
+    /// The baseline's score.
+    pub score: f64,
+    /// The model's score over the baseline's; `None` where the outcome hardly varies or the baseline is exact.
+    pub ratio: Option<f64>,
+    /// The 95 % interval of that ratio.
+    pub interval: Option<[f64; 2]>,
+}
+
+/// The shares of held-out decisions inside the 80 % intervals of each forecast.
+#[derive(Clone, Debug, Serialize)]
+pub struct Coverage {
+    /// `ballots` or `weight`.
+    pub name: &'static str,
+    /// Of the fitted scenario.
+    pub model: f64,
+    /// Of resampling all fitted decisions.
+    pub resampling: f64,
+    /// Of resampling the last twenty.
+    pub last_20: f64,
+}
+
+/// How one forecast did on one decision: the four scores, then the two coverages.
+type Marks = [f64; 6];
+
+/// Backtests the fit of a record.
+///
+/// # Errors
+/// When the record has fewer than sixty decisions between yes and no, or its rule cannot be applied to them.
+pub fn backtest(record: &Record, options: &FitOptions) -> Result<Backtest, Problems> {
+    let (history, left_out) = observe(record, options.with_incomplete)?;
+    ensure_enough(record, history.len(), MIN_RELIABLE_DECISIONS, left_out)?;
+    let (fitted, later) = history.split_at(history.len() * 2 / 3);
+    let past = Vec::from_iter(fitted.iter().map(|observed| observed.tally));
+    let mean_weight = past.iter().map(|tally| measures(tally)[1]).sum::<f64>() / past.len() as f64;
+    let (estimates, model) =
+        with_model(record, fitted, options, |model| (model.estimates.clone(), mark_model(model, later, mean_weight)))?;
+    let [resampling, last_20] = [&past[..], &past[past.len() - RECENT..]].map(|tallies| {
+        let forecast = Forecast::new(tallies);
+        Vec::from_iter(later.iter().map(|observed| mark(&forecast, tallies, observed, mean_weight)))
+    });
+    let resamples = block_resamples(later.len(), options.seed);
+    let scores = SCORES.into_iter().enumerate().map(|(at, name)| {
+        let happened = |observed: &&Observed| events(observed)[at % 2];
+        let share = later.iter().filter(happened).count() as f64 / later.len() as f64;
+        let varies = at < 2 || share.min(1.0 - share) >= MIN_OUTCOME_SHARE;
+        let [resampling, last_20] = [&resampling, &last_20].map(|baseline| compare(at, [&model, baseline], varies, &resamples));
+        Score { name, model: mean(&model, at), resampling, last_20 }
+    });
+    let coverage = [0, 1].map(|at| {
+        let [model, resampling, last_20] = [&model, &resampling, &last_20].map(|marks| mean(marks, SCORES.len() + at));
+        Coverage { name: SCORES[at], model, resampling, last_20 }
+    });
+    Ok(Backtest { estimates, held_out: later.len(), left_out, scores: scores.collect(), coverage: coverage.into() })
+}
+
+/// Returns whether a decision met its quorum, and whether it passed.
+fn events(Observed { terms, tally, .. }: &Observed) -> [bool; 2] {
+    let verdict = terms.verdict(tally);
+    [verdict.meets_quorum, verdict.passes()]
+}
+
+fn mark(forecast: &Forecast, tallies: &[Tally], observed: &Observed, mean_weight: f64) -> Marks {
+    let ([ballots, weight], chances) = (forecast.crps(&observed.tally), chances(tallies, &observed.terms));
+    let [met, passed] = [0, 1].map(|at| brier(chances[at], events(observed)[at]));
+    let covered = [0, 1].map(|at| forecast.samples[at].coverage(measures(&observed.tally)[at]));
+    [ballots, weight / mean_weight, met, passed, covered[0], covered[1]]
+}
+
+/// Simulates each later decision under its own quorum; those with the same share their simulations.
+fn mark_model(model: &Model, later: &[Observed], mean_weight: f64) -> Vec<Marks> {
+    let mut votes = Vec::new();
+    let mut groups: Vec<(Terms, Vec<usize>)> = Vec::new();
+    for (at, observed) in later.iter().enumerate() {
+        let vote = model.vote(&observed.terms);
+        match votes.iter().position(|known| *known == vote) {
+            Some(group) => groups[group].1.push(at),
+            None => {
+                votes.push(vote);
+                groups.push((observed.terms, vec![at]));
+            }
+        }
+    }
+    let draws =
+        |members: &[usize]| (model.draws as f64 * (members.len() as f64 / BLOCK as f64).clamp(MIN_DRAWS_SHARE, 1.0)) as usize;
+    let requests = Vec::from_iter(groups.iter().map(|(terms, members)| (*terms, draws(members).max(1))));
+    let mut marks = vec![Marks::default(); later.len()];
+    for ((_, members), draws) in groups.iter().zip(model.forecaster.simulate(&model.behaviour, &requests)) {
+        let forecast = Forecast::new(&draws.tallies);
+        members.iter().for_each(|at| marks[*at] = mark(&forecast, &draws.tallies, &later[*at], mean_weight));
+    }
+    marks
+}
+
+fn mean(marks: &[Marks], at: usize) -> f64 {
+    marks.iter().map(|marks| marks[at]).sum::<f64>() / marks.len() as f64
+}
+
+/// Draws positions of decisions in consecutive blocks, which wrap around at the end.
+fn block_resamples(n: usize, seed: u64) -> Vec<Vec<usize>> {
+    let mut stream = Dice::new(seed, 0).stream(Purpose::Resample, Key::of("backtest"), Key::NONE, 0);
+    let mut resample = || {
+        let starts = Vec::from_iter((0..n.div_ceil(BLOCK)).map(|_| stream.below(n)));
+        starts.into_iter().flat_map(|start| (start..start + BLOCK).map(|at| at % n)).take(n).collect()
+    };
+    (0..RESAMPLES).map(|_| resample()).collect()
+}
+
+fn compare(at: usize, [model, baseline]: [&Vec<Marks>; 2], varies: bool, resamples: &[Vec<usize>]) -> Comparison {
+    let score = mean(baseline, at);
+    let ratio = (varies && score > 1e-9).then(|| mean(model, at) / score);
+    let resampled = resamples.iter().map(|positions| {
+        let [own, other] = [model, baseline].map(|marks| positions.iter().map(|position| marks[*position][at]).sum::<f64>());
+        own / other.max(1e-12)
+    });
+    let mut ratios: Vec<f64> = resampled.collect();
+    ratios.sort_by(f64::total_cmp);
+    Comparison { score, ratio, interval: ratio.and_then(|_| Some([quantile(&ratios, 0.025)?, quantile(&ratios, 0.975)?])) }
+}

@@ -1,0 +1,94 @@
+//! The fitted members, and the rule in force restated as a vote among them.
+
+use super::history::Voter;
+use crate::amount::Amount;
+use crate::count::Terms;
+use crate::rule::{Counts, Weights, with_amount, with_margin};
+use folkmoot_base::rules::Vote;
+use folkmoot_base::rules::majority::Majority;
+use folkmoot_base::rules::quorum::{Quorum, QuorumBase};
+use folkmoot_base::rules::weight::Basis;
+use folkmoot_base::units::{Ratio, Ticks, Weight};
+
+/// All tokens together stay below this, so that the engine counts them in its usual unit.
+const MAX_TOKENS: f64 = 1e12;
+
+/// The denominator of a share that is worked out.
+const SHARE_PARTS: u64 = 1_000_000;
+
+pub struct Electorate<'r> {
+    pub voters: Vec<Voter<'r>>,
+    /// The weight of those who never voted, as far as the record shows it.
+    pub silent_weight: f64,
+    /// Recorded votes in one token of the scenario: a power of ten, usually 1.
+    pub unit: f64,
+}
+
+impl<'r> Electorate<'r> {
+    pub fn new(voters: Vec<Voter<'r>>, stated: Option<Amount>) -> Electorate<'r> {
+        let active: f64 = voters.iter().map(|voter| voter.weight).sum();
+        let silent_weight = stated.map_or(0.0, |stated| (stated.votes() - active).max(0.0));
+        let (total, mut unit) = (active + silent_weight, 1.0);
+        while total / unit >= MAX_TOKENS {
+            unit *= 10.0;
+        }
+        while total > 0.0 && total / unit < 1.0 {
+            unit /= 10.0;
+        }
+        Electorate { voters, silent_weight, unit }
+    }
+
+    fn total(&self) -> f64 {
+        self.silent_weight + self.voters.iter().map(|voter| voter.weight).sum::<f64>()
+    }
+
+    /// Converts recorded votes into the scenario's weight.
+    pub fn tokens(&self, votes: f64) -> Weight {
+        Amount::from_votes(votes / self.unit).to_weight()
+    }
+
+    /// Returns the vote that asks as many votes of these members as the terms ask of the real electorate.
+    pub fn vote(&self, terms: &Terms, period: Ticks) -> Vote {
+        let (rule, total) = (terms.rule, self.total());
+        let share_of_total = |votes: f64| {
+            let parts = ((votes / total * SHARE_PARTS as f64).round() as u64).clamp(1, SHARE_PARTS);
+            Ratio::new(parts, SHARE_PARTS).expect("the denominator is not zero")
+        };
+        let real = terms.electorate[Weights::Adjusted as usize].map_or(total, Amount::votes);
+        let rescaled =
+            |share: Ratio| if (real / total - 1.0).abs() < 1e-9 { share } else { share_of_total(share.value() * real) };
+        let in_tokens = |weight: Weight| self.tokens(weight.votes());
+        let mut quorum = with_amount(rule.required_quorum(), in_tokens);
+        if let Some((counts, share)) = Counts::of(quorum).zip(quorum.share()) {
+            quorum = counts.quorum(rescaled(share));
+        }
+        let mut approval = rule.required_approval().map(rescaled);
+        if let Some((own, amount)) = rule.threshold.zip(terms.threshold).filter(|(_, amount)| *amount > Amount::ZERO) {
+            let threshold = match own.counts {
+                Counts::For => Quorum::ForWeight(self.tokens(amount.votes())),
+                Counts::Participation => Quorum::ParticipationWeight(self.tokens(amount.votes())),
+                counts => counts.quorum(share_of_total(amount.votes())),
+            };
+            // A vote has one quorum. Of two, one that counts only ballots in favour becomes an approval; else the threshold stays.
+            let other = std::mem::replace(&mut quorum, threshold);
+            if other != Quorum::None && other.counted() != QuorumBase::Yes && own.counts == Counts::For {
+                (quorum, approval) = (other, larger(approval, Some(share_of_total(amount.votes()))));
+            } else if other.counted() == QuorumBase::Yes {
+                let fixed =
+                    if let Quorum::ForWeight(votes) = other { Some(share_of_total(votes.votes() * self.unit)) } else { None };
+                approval = larger(approval, fixed.or(other.share()));
+            }
+        }
+        let majority = match with_margin(rule.majority.unwrap_or_default(), in_tokens) {
+            Majority::AboveOfAll(share) => Majority::AboveOfAll(rescaled(share)),
+            Majority::AtLeastOfAll(share) => Majority::AtLeastOfAll(rescaled(share)),
+            other => other,
+        };
+        let plain = Vote::plain(Some(period), quorum, majority);
+        Vote { body: "members".to_owned(), weight: Basis::Tokens, rounding: rule.rounding.unwrap_or_default(), approval, ..plain }
+    }
+}
+
+fn larger(one: Option<Ratio>, other: Option<Ratio>) -> Option<Ratio> {
+    one.into_iter().chain(other).max_by(|one, other| one.value().total_cmp(&other.value()))
+}

@@ -1,0 +1,122 @@
+//! What a fit sees of a record: tallies, each voter's turnout and weight, and the rules that were applied.
+
+use crate::amount::Amount;
+use crate::count::{Counter, Tally, Terms};
+use crate::invalid;
+use crate::record::{LeftOut, Proposal, Record};
+use crate::rule::Weights;
+use folkmoot_base::rules::weight::Curve;
+use folkmoot_model::scenario::Problems;
+use std::collections::BTreeMap;
+
+/// Different thresholds that a scenario keeps apart for one kind; more are grouped.
+const MAX_THRESHOLDS: usize = 8;
+
+/// A decision between yes and no, counted under the rule in force.
+pub struct Observed<'r> {
+    pub proposal: &'r Proposal,
+    pub terms: Terms<'r>,
+    pub tally: Tally,
+}
+
+/// Returns the decided yes-or-no proposals in the order of their opening, and the numbers of the others but for polls.
+pub fn observe(record: &Record, with_incomplete: bool) -> Result<(Vec<Observed<'_>>, LeftOut), Problems> {
+    let (counter, (decided, left_out)) = (Counter::new(&record.rules, record)?, record.decided(with_incomplete));
+    let observe = |proposal| {
+        let terms = counter.terms(proposal)?;
+        if terms.rule.cap.is_some()
+            || terms.rule.curve == Some(Curve::SquareRoot)
+            || terms.rule.quorum_on == Some(Weights::Recorded)
+        {
+            let hint = "remove them for the fit, and add them to the vote of the fitted scenario";
+            return Err(invalid(
+                &record.rules.name,
+                "a rule that counts weights as they are",
+                "`curve`, `cap` or `quorum_on`",
+                hint,
+            ));
+        }
+        Ok(Observed { proposal, terms, tally: terms.tally(&proposal.ballots) })
+    };
+    Ok((decided.into_iter().filter(|proposal| !proposal.is_poll).map(observe).collect::<Result<_, _>>()?, left_out))
+}
+
+pub struct Voter<'r> {
+    pub name: &'r str,
+    /// The share of the proposals with a ballot of theirs.
+    pub turnout: f64,
+    /// The mean weight of those ballots.
+    pub weight: f64,
+}
+
+/// Returns everybody who voted on these proposals, the largest weight first.
+pub fn voters<'r>(record: &'r Record, history: &[Observed]) -> Vec<Voter<'r>> {
+    let mut sums = vec![(0.0, 0.0); record.voters.len()];
+    for Observed { proposal, terms, .. } in history {
+        for ballot in proposal.ballots.iter().filter(|ballot| ballot.choice.answer().is_some()) {
+            let (n_ballots, weight) = &mut sums[ballot.voter as usize];
+            (*n_ballots, *weight) = (*n_ballots + 1.0, *weight + terms.adjust(ballot.votes()).votes());
+        }
+    }
+    let voted = record.voters.iter().zip(sums).filter(|(_, (n_ballots, _))| *n_ballots > 0.0);
+    let mut voters =
+        Vec::from_iter(voted.map(|(name, (n, weight))| Voter { name, turnout: n / history.len() as f64, weight: weight / n }));
+    voters.sort_by(|one, other| other.weight.total_cmp(&one.weight).then(one.name.cmp(other.name)));
+    voters
+}
+
+/// Proposals that the scenario treats as one kind of decision.
+pub struct Class<'r> {
+    /// The record's kind, if it has a rule of its own.
+    pub kind: Option<&'r str>,
+    /// The terms of its median proposal, in the median electorate.
+    pub terms: Terms<'r>,
+    /// Positions in the history.
+    pub members: Vec<usize>,
+}
+
+/// Groups proposals by their rule and their threshold.
+pub fn classes<'r>(record: &'r Record, history: &[Observed<'r>]) -> Vec<Class<'r>> {
+    let mut by_kind: BTreeMap<Option<&str>, Vec<usize>> = BTreeMap::new();
+    for (at, observed) in history.iter().enumerate() {
+        by_kind.entry(record.rules.of_kind(&observed.proposal.kind).1).or_default().push(at);
+    }
+    let (threshold, electorate) = (|at: &usize| history[*at].terms.threshold.unwrap_or_default(), median_electorate(history));
+    let mut classes = Vec::new();
+    for (kind, mut members) in by_kind {
+        members.sort_by_key(threshold);
+        let mut groups: Vec<&[usize]> = members.chunk_by(|one, other| threshold(one) == threshold(other)).collect();
+        if groups.len() > MAX_THRESHOLDS {
+            groups = members.chunks(members.len().div_ceil(MAX_THRESHOLDS)).collect();
+        }
+        classes.extend(groups.into_iter().map(|group| {
+            let mut terms = history[group[group.len() / 2]].terms;
+            terms.electorate = [electorate; 2];
+            Class { kind, terms, members: group.to_vec() }
+        }));
+    }
+    classes
+}
+
+pub fn median_electorate(history: &[Observed]) -> Option<Amount> {
+    let mut known = Vec::from_iter(history.iter().filter_map(|observed| observed.terms.electorate[Weights::Adjusted as usize]));
+    known.sort_unstable();
+    known.get(known.len() / 2).copied()
+}
+
+/// Returns the median days of a vote, rounded to at least one, if the record has times.
+pub fn period_days(history: &[Observed]) -> Option<f64> {
+    let days = history.iter().filter_map(|Observed { proposal, .. }| proposal.closes?.days_since(proposal.opens?));
+    let mut days = Vec::from_iter(days.filter(|days| *days > 0.0));
+    days.sort_by(f64::total_cmp);
+    days.get(days.len() / 2).map(|days| days.round().clamp(1.0, 365.0))
+}
+
+/// Returns the proposals per day, if the record has times that span more than a day.
+pub fn arrivals_per_day(history: &[Observed]) -> Option<f64> {
+    let time =
+        |Observed { proposal, .. }: &Observed| proposal.opens.or_else(|| proposal.ballots.iter().find_map(|ballot| ballot.time));
+    let times = Vec::from_iter(history.iter().filter_map(time));
+    let span = times.iter().max()?.days_since(*times.iter().min()?).filter(|days| *days > 1.0)?;
+    Some((times.len() - 1) as f64 / span)
+}

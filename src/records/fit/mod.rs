@@ -1,0 +1,193 @@
+//! Fits a scenario to a record: each voter's turnout and weight, support, salience and rally.
+
+mod attention;
+mod electorate;
+pub(crate) mod forecast;
+pub(crate) mod history;
+mod scenario;
+mod search;
+mod support;
+
+pub use support::Support;
+
+use crate::invalid;
+use crate::record::{LeftOut, Record};
+use electorate::Electorate;
+use folkmoot_base::text::snake_case;
+use folkmoot_base::units::Ticks;
+use folkmoot_model::scenario::Problems;
+use forecast::{Behaviour, Forecaster};
+use history::{Class, Observed};
+use scenario::{Description, Kind, Value};
+use search::Search;
+use serde::Serialize;
+
+/// The fewest decisions that are fitted.
+const MIN_DECISIONS: usize = 10;
+
+/// The fewest decisions with which a fit is taken to be reliable enough for a backtest. The limit is assumed.
+pub(crate) const MIN_RELIABLE_DECISIONS: usize = 60;
+
+/// Where a record has no dates.
+const ASSUMED_PERIOD_DAYS: f64 = 7.0;
+const ASSUMED_ARRIVALS_PER_DAY: f64 = 52.0 / 365.0;
+
+/// Unless the user says otherwise, a forecast simulates this many pairs of voter and proposal, within these numbers of proposals.
+const DEFAULT_PAIRS: usize = 20_000_000;
+const DEFAULT_DRAWS: [usize; 2] = [600, 4_000];
+
+/// How a record is fitted.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct FitOptions {
+    /// The seed of the simulations.
+    pub seed: u64,
+    /// The proposals that are simulated for each forecast; `None` for 4 000, or fewer in a large electorate.
+    pub draws: Option<usize>,
+    /// The number of threads, which changes no result; 0 for one per core.
+    pub threads: usize,
+    /// Whether to use proposals whose ballots do not add up to the stated totals.
+    pub with_incomplete: bool,
+}
+
+/// What was fitted.
+#[derive(Clone, Debug, Serialize)]
+pub struct Estimates {
+    /// The decisions that it was fitted to.
+    pub decisions: usize,
+    /// The voters on them.
+    pub voters: usize,
+    /// The scenario's `participation.salience`.
+    pub salience: f64,
+    /// Its `participation.rally`; `None` if there was no quorum to rally to.
+    pub rally: Option<f64>,
+    /// How voters answer.
+    pub support: Support,
+}
+
+/// The result of `folkmoot fit`.
+#[derive(Clone, Debug, Serialize)]
+pub struct Fit {
+    /// What was fitted.
+    pub estimates: Estimates,
+    /// The proposals that were not used; nor are polls.
+    pub left_out: LeftOut,
+    /// Whether there are too few decisions to rely on it.
+    pub is_small: bool,
+    /// The shares of the fitted decisions that meet their quorum and that pass, under the rule in force.
+    pub recorded: [f64; 2],
+    /// The shares of simulated proposals that do.
+    pub simulated: [f64; 2],
+    /// The text of the scenario.
+    #[serde(skip)]
+    pub scenario: String,
+    /// The CSV table of voters that it names.
+    #[serde(skip)]
+    pub voter_table: Vec<u8>,
+}
+
+/// A fit that is ready to forecast.
+pub(crate) struct Model<'m> {
+    pub estimates: Estimates,
+    pub forecaster: &'m Forecaster<'m>,
+    pub behaviour: Behaviour,
+    pub draws: usize,
+    electorate: &'m Electorate<'m>,
+    classes: Vec<Class<'m>>,
+    chances: [f64; 2],
+}
+
+impl Model<'_> {
+    /// Returns the vote that stands for these terms in the scenario.
+    pub fn vote(&self, terms: &crate::count::Terms) -> folkmoot_base::rules::Vote {
+        self.electorate.vote(terms, Ticks(1))
+    }
+}
+
+/// Fits these decisions, and nothing else of the record, and hands the model to `apply`.
+pub(crate) fn with_model<T>(
+    record: &Record,
+    history: &[Observed],
+    options: &FitOptions,
+    apply: impl FnOnce(&Model) -> T,
+) -> Result<T, Problems> {
+    let electorate = Electorate::new(history::voters(record, history), history::median_electorate(history));
+    if electorate.voters.iter().all(|voter| voter.weight <= 0.0) {
+        return Err(invalid(&record.name, "ballots with weight to fit", "none", "check the record's `ballots.csv`"));
+    }
+    let support = support::fit_support(history.iter().map(|observed| observed.tally.heads));
+    let (forecaster, classes) = (Forecaster::new(&electorate, support, options)?, history::classes(record, history));
+    let draws = options.draws.unwrap_or((DEFAULT_PAIRS / electorate.voters.len()).clamp(DEFAULT_DRAWS[0], DEFAULT_DRAWS[1]));
+    let turnouts = electorate.voters.iter().map(|voter| voter.turnout).collect();
+    let search = Search { forecaster: &forecaster, history, classes: &classes, turnouts, draws };
+    let (best, has_quorum) = (search.run(), search.has_quorum());
+    let (salience, rally) = (best.behaviour.salience, has_quorum.then_some(best.behaviour.rally));
+    let estimates = Estimates { decisions: history.len(), voters: electorate.voters.len(), salience, rally, support };
+    let (behaviour, chances) = (best.behaviour, best.chances);
+    Ok(apply(&Model { estimates, forecaster: &forecaster, behaviour, draws, electorate: &electorate, classes, chances }))
+}
+
+/// Fits a scenario to the decisions of a record. `table` is the name under which it looks for its table of voters.
+///
+/// # Errors
+/// When the record has fewer than ten decisions between yes and no, or its rule cannot be applied to them.
+pub fn fit(record: &Record, table: &str, options: &FitOptions) -> Result<Fit, Problems> {
+    let (history, left_out) = history::observe(record, options.with_incomplete)?;
+    ensure_enough(record, history.len(), MIN_DECISIONS, left_out)?;
+    let verdicts = || history.iter().map(|observed| observed.terms.verdict(&observed.tally));
+    let counts =
+        [verdicts().filter(|verdict| verdict.meets_quorum).count(), verdicts().filter(|verdict| verdict.passes()).count()];
+    let period_days = Value::or_assumed(history::period_days(&history), ASSUMED_PERIOD_DAYS);
+    with_model(record, &history, options, |Model { estimates, behaviour, electorate, classes, chances, .. }| {
+        let kind = |(at, class): (usize, &Class)| Kind {
+            name: kind_name(classes, at),
+            share: class.members.len() as f64 / history.len() as f64,
+            vote: electorate.vote(&class.terms, Ticks(1)),
+        };
+        let n_silent = if record.is_weighted() { electorate.voters.len() } else { electorate.silent_weight.round() as usize };
+        let description = Description {
+            basis: format!(
+                "# Written by `folkmoot fit` from {} decisions of {} voters.\n",
+                history.len(),
+                electorate.voters.len()
+            ),
+            electorate,
+            voters: format!("table = {}", toml::Value::from(table)),
+            n_silent: if electorate.silent_weight > 0.0 { n_silent } else { 0 },
+            support: estimates.support,
+            salience: estimates.salience,
+            rally: Value::or_assumed(estimates.rally, 1.0),
+            period_days,
+            arrivals_per_day: Value::or_assumed(history::arrivals_per_day(&history), ASSUMED_ARRIVALS_PER_DAY),
+            kinds: classes.iter().enumerate().map(kind).collect(),
+        };
+        Fit {
+            estimates: estimates.clone(),
+            left_out,
+            is_small: history.len() < MIN_RELIABLE_DECISIONS,
+            recorded: counts.map(|count| count as f64 / history.len() as f64),
+            simulated: *chances,
+            scenario: description.text(),
+            voter_table: scenario::voter_table(
+                electorate,
+                behaviour.attention.iter().map(|per_period| per_period / period_days.number()),
+            ),
+        }
+    })
+}
+
+/// Names a class after its kind, with a number if that does not tell it from the others.
+fn kind_name(classes: &[Class], at: usize) -> String {
+    let stem = |class: &Class| class.kind.map_or("ordinary".to_owned(), |kind| format!("{}_votes", snake_case(kind)));
+    let own = Some(stem(&classes[at])).filter(|name| name.starts_with(char::is_alphabetic));
+    let is_unique = classes.iter().filter(|class| Some(stem(class)) == own).count() == 1;
+    own.map_or(format!("kind_{}", at + 1), |own| if is_unique { own } else { format!("{own}_{}", at + 1) })
+}
+
+pub(crate) fn ensure_enough(record: &Record, n_decisions: usize, needed: usize, left_out: LeftOut) -> Result<(), Problems> {
+    let hint = match left_out.incomplete {
+        0 => "a smaller record fits badly; `folkmoot recount` takes one of any size".to_owned(),
+        n => format!("{n} more are incomplete, and `--incomplete` uses them; `folkmoot recount` takes a record of any size"),
+    };
+    let expected = format!("at least {needed} decisions between yes and no");
+    if n_decisions < needed { Err(invalid(&record.name, &expected, &n_decisions.to_string(), &hint)) } else { Ok(()) }
+}

@@ -1,0 +1,174 @@
+//! Writes a fit as a scenario, with each value marked fitted or assumed. The simulations that choose and score a fit read the same
+//! text.
+
+use super::electorate::Electorate;
+use super::support::Support;
+use folkmoot_base::format::plain;
+use folkmoot_base::math;
+use folkmoot_base::rules::Vote;
+use folkmoot_base::rules::quorum::{Quorum, Rounding};
+use folkmoot_base::text::guarded;
+use serde::Serialize;
+
+/// The knowledge that voters are assumed to have; support is reproduced at any value.
+const CONTEXT: f64 = 0.8;
+
+/// A value, and whether the record gave it.
+#[derive(Clone, Copy)]
+pub enum Value {
+    Fitted(f64),
+    Assumed(f64),
+}
+
+impl Value {
+    pub fn or_assumed(fitted: Option<f64>, otherwise: f64) -> Value {
+        fitted.map_or(Value::Assumed(otherwise), Value::Fitted)
+    }
+
+    pub fn number(self) -> f64 {
+        let (Value::Fitted(number) | Value::Assumed(number)) = self;
+        number
+    }
+
+    fn mark(self, fitted: &str) -> String {
+        if let Value::Fitted(_) = self { format!("fitted: {fitted}") } else { "assumed: the record does not show it".to_owned() }
+    }
+}
+
+/// A kind of decision.
+pub struct Kind {
+    pub name: String,
+    /// Its share of the proposals.
+    pub share: f64,
+    pub vote: Vote,
+}
+
+pub struct Description<'d> {
+    /// Comment lines on what was fitted.
+    pub basis: String,
+    pub electorate: &'d Electorate<'d>,
+    /// The key that lists the voters, with its value.
+    pub voters: String,
+    pub n_silent: usize,
+    pub support: Support,
+    pub salience: f64,
+    /// Assumed where the record has no quorum to rally to.
+    pub rally: Value,
+    pub period_days: Value,
+    pub arrivals_per_day: Value,
+    pub kinds: Vec<Kind>,
+}
+
+fn toml(value: impl Serialize) -> String {
+    toml::Value::try_from(value).expect("rules are TOML").to_string()
+}
+
+fn line(key: &str, value: impl std::fmt::Display, mark: &str) -> String {
+    format!("{:<48}# {mark}\n", format!("{key} = {value}  "))
+}
+
+impl Description<'_> {
+    pub fn text(&self) -> String {
+        let rally = match self.rally {
+            Value::Fitted(_) => "fitted: how far supporters turn out to meet a quorum",
+            Value::Assumed(_) => "assumed: the rule in force has no quorum to rally to",
+        };
+        let sections = [
+            self.basis.clone(),
+            "#\n# Ballots show support, not merit. Whatever this scenario reports about harm, theft or good proposals blocked rests on\n\
+             # assumptions alone. It has no money and no adversary, and every key that it leaves out has its assumed default.\n\n"
+                .to_owned(),
+            "schema = 1\nquestion = \"How do the past voters decide? Turnout and support are fitted; merit and harm are assumed.\"\n".to_owned(),
+            line("horizon", "\"2 years\"", "assumed"),
+            self.people(),
+            "\n[bodies.members]\nkind = \"community\"\n\n[bodies.forum]\nkind = \"community\"\n\n[participation]\n".to_owned(),
+            line("salience", plain(self.salience, 2), "fitted: how much interest varies between proposals"),
+            line("rally", plain(self.rally.number(), 2), rally),
+            "\n[vigilance]\n".to_owned(),
+            line("suspicion", 0, "assumed: any suspicion is part of the fitted support"),
+            line("shared_error", 0, "assumed: so is any error that voters share"),
+        ];
+        sections.concat() + &self.kinds.iter().map(|kind| self.decisions(kind)).collect::<String>()
+    }
+
+    /// The standard deviation of voters' judgements of one proposal, in units of merit.
+    fn disagreement() -> f64 {
+        math::sqrt(CONTEXT * (1.0 - CONTEXT))
+    }
+
+    fn people(&self) -> String {
+        let in_merit = |value: f64| plain(value * Self::disagreement(), 4);
+        let stays = line("exit_threshold", "-1_000", "assumed: nobody leaves");
+        let unit = self.electorate.unit;
+        let in_unit = if (unit - 1.0).abs() < 1e-9 { String::new() } else { format!(", in units of {unit:.0e} recorded votes") };
+        let voters = [
+            "\n[people.voters]\narchetype = \"community_member\"\nseats = [\"members\"]\n".to_owned(),
+            format!(
+                "{:<48}# fitted: each voter's `attention` to their turnout, `tokens` to their mean weight{in_unit}\n",
+                self.voters.clone() + "  "
+            ),
+            line("alone", true, "assumed: proposals do not compete for attention"),
+            line("tolerance", in_merit(self.support.band), "fitted: how often voters abstain"),
+            line("context", CONTEXT, "assumed"),
+            line("trust", in_merit(self.support.mean), "assumed: the mean of `merit`"),
+            ["alpha", "rho", "stake"].map(|key| line(key, 0, "assumed: voters judge by merit alone")).concat(),
+            stays.clone(),
+        ];
+        let silent = [
+            "\n[people.non_voters]\narchetype = \"community_member\"\nseats = [\"members\"]\n".to_owned(),
+            line("count", self.n_silent, "assumed"),
+            line(
+                "tokens",
+                toml(self.electorate.tokens(self.electorate.silent_weight / self.n_silent.max(1) as f64)),
+                "assumed: equal parts of what the median electorate holds beyond the voters",
+            ),
+            line("alone", true, "assumed"),
+            line("attention", 0, "assumed: they never vote"),
+            stays.clone(),
+        ];
+        let no_silent =
+            "\n# The record shows no members beyond these, so a share of the electorate is a share of the voters' tokens.\n";
+        let proposers = [
+            "\n[people.proposers]\narchetype = \"community_member\"\nseats = [\"forum\"]\n".to_owned(),
+            line("count", 1, "assumed: proposers vote no more often than others, so this one has no vote"),
+            stays,
+        ];
+        voters.concat() + &if self.n_silent > 0 { silent.concat() } else { no_silent.to_owned() } + &proposers.concat()
+    }
+
+    fn decisions(&self, Kind { name, share, vote }: &Kind) -> String {
+        let [mean, sd] = [self.support.mean, self.support.spread / CONTEXT].map(|value| plain(value * Self::disagreement(), 4));
+        let (per_year, rule) = (plain(self.arrivals_per_day.number() * share * 365.0, 2), "assumed: the rule in force");
+        let parts = [
+            format!("\n[proposals.{name}]\nbody = \"forum\"\nkind = \"{name}\"\n"),
+            line("arrivals", format!("\"{per_year} per year\""), &self.arrivals_per_day.mark("the mean rate")),
+            line("size", "1_000", "assumed: nothing is paid"),
+            line(
+                "merit",
+                format!("{{ normal = {{ mean = {mean}, sd = {sd} }} }}"),
+                "assumed: that merit is what gave the fitted support",
+            ),
+            line("selective", false, "assumed: every idea is put to the vote"),
+            format!("\n[[decisions.{name}.route]]\nvote.body = \"members\"\nvote.weight = \"tokens\"\n"),
+            line("vote.period", format!("\"{} days\"", self.period_days.number()), &self.period_days.mark("the median length")),
+            if vote.quorum == Quorum::None { String::new() } else { line("vote.quorum", toml(vote.quorum), rule) },
+            if vote.rounding == Rounding::Exact { String::new() } else { line("vote.rounding", toml(vote.rounding), rule) },
+            vote.approval.map_or_else(String::new, |share| line("vote.approval", toml(share), rule)),
+            line("vote.majority", toml(vote.majority), rule),
+        ];
+        parts.concat()
+    }
+}
+
+/// Writes the table of voters. Amounts have six decimals or none, so that no point can be taken for a mark of thousands.
+pub fn voter_table(electorate: &Electorate, attention_per_day: impl Iterator<Item = f64>) -> Vec<u8> {
+    let mut writer = csv::Writer::from_writer(Vec::new());
+    let rows = electorate.voters.iter().zip(attention_per_day).map(|(voter, attention)| {
+        let tokens = format!("{:.6}", electorate.tokens(voter.weight).votes());
+        [guarded(voter.name).into_owned(), format!("{attention:.9}"), tokens.trim_end_matches(".000000").to_owned()]
+    });
+    for row in [["name", "attention", "tokens"].map(str::to_owned)].into_iter().chain(rows) {
+        writer.write_record(row).expect("memory does not fail");
+    }
+    writer.into_inner().expect("memory does not fail")
+}

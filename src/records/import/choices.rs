@@ -1,0 +1,95 @@
+//! Decides what each ballot of a proposal says, once its options and type are known.
+
+use super::draft::{Known, Mark};
+use super::formats::choice_of_cells;
+use super::mapping::Mapping;
+use super::words::Meaning;
+use crate::ballot::{Answer, Choice};
+use crate::record::Proposal;
+use folkmoot_model::scenario::Problem;
+
+/// What a mark turns out to be.
+#[derive(Clone)]
+pub enum Reading {
+    Cast(Choice),
+    Absent,
+    NotAMember,
+}
+
+impl From<Meaning> for Reading {
+    fn from(meaning: Meaning) -> Reading {
+        match meaning {
+            Meaning::Cast(answer) => Reading::Cast(Choice::Answer(answer)),
+            Meaning::Absent => Reading::Absent,
+            Meaning::NotAMember => Reading::NotAMember,
+        }
+    }
+}
+
+/// Reads a mark that was first seen at `place`. A poll gains an option for each new word.
+///
+/// * `answers`: what the proposal's options mean, if they are yes and no.
+pub fn read(
+    (mark, place): &(Mark, String),
+    proposal: &mut Proposal,
+    answers: Option<&[Answer]>,
+    mapping: &Mapping,
+) -> Result<Reading, Box<Problem>> {
+    let error = |message: String, hint: &str| Box::new(Problem::of_file(place, message).hint(hint));
+    let choice = match mark {
+        Mark::Known(Known::Yes) => Choice::Answer(Answer::Yes),
+        Mark::Known(Known::No) => Choice::Answer(Answer::No),
+        Mark::Known(Known::Abstain) => Choice::Answer(Answer::Abstain),
+        Mark::Known(Known::Unreadable) => Choice::Unknown,
+        Mark::Known(Known::Absent) => return Ok(Reading::Absent),
+        Mark::Cells(cells) => {
+            if proposal.kind.is_empty() {
+                proposal.kind = mapping.snapshot_type.clone().unwrap_or_default();
+            }
+            choice_of_cells(cells, &proposal.kind).ok_or_else(|| {
+                let found = if proposal.kind.is_empty() { "no type".to_owned() } else { format!("the type `{}`", proposal.kind) };
+                let message = format!("expected a type of vote that fits the ballots of `{}`, found {found}", proposal.id);
+                let hint = "import the proposal's JSON too, or put `snapshot_type = \"ranked-choice\"` into a mapping; the other \
+                            types with several choices are `approval`, `weighted` and `quadratic`";
+                error(message, hint)
+            })?
+        }
+        Mark::Text(text) => {
+            return read_text(text, proposal, answers, mapping).ok_or_else(|| {
+                let hint = "list it under `[words]` in the mapping, as `yes`, `no`, `abstain`, `absent` or `not_a_member`; in a wide \
+                            table, `ignore` skips rows and columns";
+                error(format!("expected a known choice, found `{text}`"), hint)
+            });
+        }
+    };
+    Ok(Reading::Cast(choice))
+}
+
+fn read_text(text: &str, proposal: &mut Proposal, answers: Option<&[Answer]>, mapping: &Mapping) -> Option<Reading> {
+    let (words, known) = (&mapping.words, mapping.words.known(text));
+    if let Some(meaning @ (Meaning::Absent | Meaning::NotAMember)) = known {
+        return Some(meaning.into());
+    }
+    let by_label = || proposal.options.iter().position(|label| label.to_lowercase() == text.to_lowercase());
+    let option = text.parse::<usize>().ok().and_then(|number| number.checked_sub(1));
+    let option = option.filter(|at| *at < proposal.options.len()).or_else(by_label);
+    let approved = |at: usize| Reading::Cast(Choice::Approved(vec![at as u32 + 1]));
+    let options = || Choice::parse_options(text).map(Reading::Cast);
+    match (option, answers) {
+        (Some(at), Some(answers)) => Some(Reading::Cast(Choice::Answer(answers[at]))),
+        // Snapshot does not count a number that is no option.
+        (None, Some(_)) if known.is_none() && text.parse::<usize>().is_ok() => Some(Reading::Cast(Choice::Unknown)),
+        (Some(at), None) if proposal.is_poll || known.is_none() || text.parse::<usize>().is_ok() => Some(approved(at)),
+        _ if proposal.is_poll => options().or_else(|| {
+            proposal.options.push(text.to_owned());
+            Some(approved(proposal.options.len() - 1))
+        }),
+        // Where the user has said what yes and no are, a number without a meaning is a mistake rather than an option.
+        _ => known.or(words.of_other_words()).map(Reading::from).or_else(|| options().filter(|_| !words.names_answers())),
+    }
+}
+
+/// Returns whether a text is a list, a ranking or a split of options.
+pub fn names_several_options(text: &str) -> bool {
+    text.contains(['+', '>', '=']) && Choice::parse_options(text).is_some()
+}

@@ -1,0 +1,170 @@
+//! Collects proposals and ballots from the files, in any order. What a ballot means may depend on its proposal, so that is decided
+//! when all are read.
+
+use crate::amount::Amount;
+use crate::ballot::Answer;
+use crate::moment::Moment;
+use crate::record::Proposal;
+use crate::table::Row;
+use folkmoot_model::scenario::Problem;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// A contract's amounts are read with these decimals until all are known. That keeps every digit of a token's smallest units, and six
+/// decimals of amounts that turn out to be votes.
+pub const PROVISIONAL_DECIMALS: u32 = 12;
+
+/// A choice as a file has it.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Mark {
+    /// A word, or options as a record writes them.
+    Text(String),
+    /// A word that needs no mapping.
+    Known(Known),
+    /// Snapshot's cells of a ballot with several options, or its list of them: what they mean depends on the type of the vote.
+    Cells(Vec<String>),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Known {
+    Yes,
+    No,
+    Abstain,
+    Absent,
+    Unreadable,
+}
+
+impl From<Answer> for Mark {
+    fn from(answer: Answer) -> Mark {
+        Mark::Known([Known::Yes, Known::No, Known::Abstain][answer as usize])
+    }
+}
+
+/// A ballot as a file has it.
+pub struct Cast<'c> {
+    pub proposal: &'c str,
+    pub voter: &'c str,
+    pub mark: Mark,
+    pub weight: Option<Amount>,
+    pub time: Option<Moment>,
+}
+
+/// A ballot, with positions in the lists of voters and marks.
+#[derive(Clone, Copy)]
+pub struct Entry {
+    pub voter: u32,
+    pub mark: u32,
+    pub weight: Option<Amount>,
+    pub time: Option<Moment>,
+}
+
+#[derive(Default)]
+pub struct ProposalDraft {
+    pub proposal: Proposal,
+    pub entries: Vec<Entry>,
+    /// Whether a table of proposals has it.
+    pub is_listed: bool,
+    /// Whether the source names all members, those who stayed away too.
+    pub has_roll: bool,
+    /// Whether its amounts were read with [`PROVISIONAL_DECIMALS`].
+    pub has_raw_amounts: bool,
+    /// The stated weight of each option.
+    pub stated_scores: Vec<Amount>,
+    pub stated_weight: Option<Amount>,
+    pub stated_ballots: Option<Amount>,
+}
+
+#[derive(Default)]
+pub struct Draft {
+    pub proposals: Vec<ProposalDraft>,
+    proposal_positions: BTreeMap<String, usize>,
+    pub voters: Vec<String>,
+    voter_positions: BTreeMap<String, u32>,
+    /// Each with the place where it was first seen.
+    pub marks: Vec<(Mark, String)>,
+    mark_positions: BTreeMap<Mark, u32>,
+    pub holders: BTreeMap<String, Amount>,
+    /// The formats of the files.
+    pub formats: BTreeSet<&'static str>,
+    /// The ballots that a format's own quorum counts.
+    pub threshold_counts: Option<crate::rule::Counts>,
+    /// Whether the table being read has a contract's amounts, whose decimals the user has not given.
+    pub is_reading_raw_amounts: bool,
+    /// Ballots that the source marks as replaced or revoked.
+    pub n_superseded: usize,
+    /// The place of the first ballot without a weight.
+    pub first_unweighted: Option<String>,
+    pub notes: Vec<Problem>,
+}
+
+/// Returns a name on one line, and an address or hash in lower case.
+pub fn normalised(name: &str) -> String {
+    let is_hexadecimal = name.get(..2).is_some_and(|start| start.eq_ignore_ascii_case("0x"));
+    if is_hexadecimal { name.to_ascii_lowercase() } else { name.split_whitespace().collect::<Vec<_>>().join(" ") }
+}
+
+impl Draft {
+    /// Returns the proposal with this id, which is added if it is new.
+    pub fn proposal(&mut self, id: &str) -> &mut ProposalDraft {
+        let position = self.proposal_positions.get(id).copied().unwrap_or_else(|| {
+            *self.proposal_positions.entry(normalised(id)).or_insert_with_key(|id| {
+                let proposal = Proposal { id: id.clone(), ..Proposal::default() };
+                self.proposals.push(ProposalDraft { proposal, ..ProposalDraft::default() });
+                self.proposals.len() - 1
+            })
+        });
+        self.proposals[position].has_raw_amounts |= self.is_reading_raw_amounts;
+        &mut self.proposals[position]
+    }
+
+    /// Returns a proposal like [`Draft::proposal`], and notes that a table of proposals has it.
+    pub fn listed(&mut self, id: &str) -> &mut ProposalDraft {
+        let draft = self.proposal(id);
+        draft.is_listed = true;
+        draft
+    }
+
+    /// Adds a ballot. Names that differ only in case are the same voter.
+    pub fn add(&mut self, row: &Row, Cast { proposal, voter, mark, weight, time }: Cast) {
+        let name = normalised(voter);
+        let voter = *self.voter_positions.entry(name.to_lowercase()).or_insert_with(|| {
+            self.voters.push(name);
+            self.voters.len() as u32 - 1
+        });
+        let mark = *self.mark_positions.entry(mark).or_insert_with_key(|mark| {
+            self.marks.push((mark.clone(), row.place()));
+            self.marks.len() as u32 - 1
+        });
+        if weight.is_none() && self.first_unweighted.is_none() {
+            self.first_unweighted = Some(row.place());
+        }
+        self.proposal(proposal).entries.push(Entry { voter, mark, weight, time });
+    }
+
+    /// Adds a note once, however many files give rise to it.
+    pub fn note(&mut self, file: &str, message: &str, hint: &str) {
+        if !self.notes.iter().any(|note| note.message == message) {
+            self.notes.push(Problem::of_file(file, message).hint(hint).note());
+        }
+    }
+
+    /// Returns the decimals in which to read a contract's amounts: the user's, or else provisional ones.
+    pub fn token_decimals(&mut self, given: Option<u32>) -> u32 {
+        self.is_reading_raw_amounts = given.is_none();
+        given.unwrap_or(PROVISIONAL_DECIMALS)
+    }
+
+    /// Returns whether a name is that of a row or column of sums, and notes that it is skipped.
+    pub fn skips_total(&mut self, file: &str, name: &str) -> bool {
+        let words = ["total", "totals", "subtotal", "grand total", "sum"];
+        let is_total = words.iter().any(|word| word.eq_ignore_ascii_case(name.trim_end_matches(':')));
+        if is_total {
+            self.note(file, &format!("skipping `{name}` as a total"), "if it is a member or a proposal, give it another name");
+        }
+        is_total
+    }
+}
+
+/// Replaces a value if the new one is known.
+pub fn update<T>(value: &mut Option<T>, new: Option<T>) {
+    *value = new.or(value.take());
+}

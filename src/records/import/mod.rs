@@ -1,0 +1,257 @@
+//! Reads exports into a record.
+//!
+//! ```text
+//!   files -> tables -> a known format, or the mapping -> draft -> one ballot per voter, checked against the stated totals
+//! ```
+
+mod assemble;
+mod choices;
+mod draft;
+mod formats;
+mod mapping;
+mod spreadsheet;
+mod summary;
+mod words;
+
+pub(crate) use summary::Dropped;
+pub use summary::ImportSummary;
+
+use crate::record::Record;
+use crate::rule::{Counts, Rules};
+use crate::table::{Content, Notation, Table, plain_name};
+use crate::{invalid, settings};
+use draft::Draft;
+use folkmoot_model::input::{Limit, decode};
+use folkmoot_model::scenario::{Problem, Problems, nearest_or_all};
+use mapping::{BallotColumns, HolderColumns, Mapping, ProposalColumns};
+use std::path::{Path, PathBuf};
+
+/// The extensions of the files that are read from a folder.
+const EXTENSIONS: [&str; 8] = ["csv", "tsv", "json", "jsonl", "ndjson", "xlsx", "xls", "ods"];
+
+/// Levels of a folder that are searched; links may lead in a circle.
+const MAX_FOLDER_DEPTH: usize = 4;
+
+/// A record that has been read from exports.
+#[derive(Clone, Debug)]
+pub struct Imported {
+    /// The record.
+    pub record: Record,
+    /// What was read and dropped.
+    pub summary: ImportSummary,
+    /// What was assumed or skipped.
+    pub notes: Vec<Problem>,
+}
+
+/// Reads files and folders of exports, with the mapping in a TOML file if they need one.
+///
+/// # Errors
+/// When a file is missing, cut off or of no known format, when a cell cannot be read, and when there are no ballots. A file of no known
+/// format that is only found in a folder is skipped with a note.
+pub fn import(paths: &[PathBuf], mapping: Option<&Path>) -> Result<Imported, Problems> {
+    let load =
+        |path: &Path| Mapping::parse(&path.display().to_string(), &settings::read_text(path, "check the path of the mapping")?);
+    let mapping = mapping.map(load).transpose()?.unwrap_or_default();
+    let (mut draft, mut n_files, mut skipped) = (Draft::default(), 0, Vec::new());
+    for path in paths {
+        for file in if path.is_dir() { files_in(path, 0)? } else { vec![path.clone()] } {
+            let bytes = Limit::RECORD.read(&file).map_err(|error| settings::cannot_read(&file, &error, "check the path"))?;
+            match read_file(&file.display().to_string(), bytes, &mapping, &mut draft)? {
+                None => n_files += 1,
+                Some(foreign) if path.is_dir() => skipped.push(foreign),
+                Some(foreign) => return Err(foreign.into()),
+            }
+        }
+    }
+    finish(paths.first().map_or_else(String::new, |path| path.display().to_string()), draft, &mapping, n_files, skipped)
+}
+
+/// Reads exports that are in memory, each with its file name. One whose name ends in `.toml` is the mapping.
+///
+/// # Errors
+/// As [`import`].
+pub fn import_contents(files: Vec<(String, Vec<u8>)>) -> Result<Imported, Problems> {
+    let (mut mappings, exports): (Vec<_>, Vec<_>) =
+        files.into_iter().partition(|(name, _)| name.to_lowercase().ends_with(".toml"));
+    if let [_, (second, _), ..] = &mappings[..] {
+        return Err(invalid(second, "one mapping", "a second one", "leave out one of the TOML files"));
+    }
+    let parse = |(name, bytes): (String, Vec<u8>)| {
+        let (text, _) = decode(bytes).map_err(|found| invalid(&name, "a mapping", &found, "save it as UTF-8 text"))?;
+        Mapping::parse(&name, &text)
+    };
+    let (mapping, mut draft, n_files) =
+        (mappings.pop().map(parse).transpose()?.unwrap_or_default(), Draft::default(), exports.len());
+    for (name, bytes) in exports {
+        read_file(&name, bytes, &mapping, &mut draft)?.map_or(Ok(()), Err)?;
+    }
+    finish("the files".to_owned(), draft, &mapping, n_files, Vec::new())
+}
+
+/// Makes the record once all files are read. `skipped`: why some files of a folder were not.
+fn finish(
+    name: String,
+    mut draft: Draft,
+    mapping: &Mapping,
+    files: usize,
+    mut skipped: Vec<Problem>,
+) -> Result<Imported, Problems> {
+    let mut summary = ImportSummary { files, ..ImportSummary::default() };
+    if draft.proposals.iter().all(|listed| listed.entries.is_empty()) {
+        let none = invalid(&name, "ballots", "none", "import the files of votes too; `folkmoot help import` lists the formats");
+        return Err(if skipped.is_empty() { none } else { Problems(skipped.into_iter().take(3).collect()) });
+    }
+    check_tables_found(&name, mapping, &draft, &mut skipped)?;
+    let proposals = assemble::assemble(&mut draft, mapping, &mut summary)?;
+    let has_thresholds = proposals.iter().any(|proposal| proposal.quorum.is_some_and(|quorum| quorum.0 > 0));
+    let assumed = || Rules::assumed(has_thresholds.then(|| draft.threshold_counts.unwrap_or(Counts::Participation)));
+    let rules = mapping.rule.clone().map_or_else(assumed, |keys| Rules::new("the mapping", keys));
+    let record = Record { name, proposals, voters: draft.voters, holders: draft.holders.into_iter().collect(), rules };
+    (summary.formats, summary.is_rule_assumed) = (draft.formats.into_iter().collect(), mapping.rule.is_none());
+    record.check(&record.rules)?;
+    summary.replaced += draft.n_superseded;
+    summary.describe(&record);
+    if let Some(first) = skipped.first() {
+        let others = if skipped.len() > 1 { format!(", and {} more", skipped.len() - 1) } else { String::new() };
+        let message = format!("skipping a file without ballots or proposals{others}");
+        draft.notes.push(Problem::of_file(&first.file, message).hint("name it on the command line to see why").warning());
+    }
+    Ok(Imported { record, summary, notes: draft.notes })
+}
+
+/// Refuses an import in which the mapping's table of proposals or holders is missing, or has none of the ballots' proposals.
+fn check_tables_found(name: &str, mapping: &Mapping, draft: &Draft, skipped: &mut Vec<Problem>) -> Result<(), Problems> {
+    let listed = || draft.proposals.iter().filter(|proposal| proposal.is_listed);
+    let lacks_proposals = mapping.proposals.is_some() && listed().next().is_none();
+    if lacks_proposals || mapping.holders.is_some() && draft.holders.is_empty() {
+        let expected = format!("a file with the columns of `[{}]`", if lacks_proposals { "proposals" } else { "holders" });
+        let Problems(missing) = invalid(name, &expected, "none", "add the file, or remove that table from the mapping");
+        return Err(Problems(missing.into_iter().chain(skipped.drain(..).take(3)).collect()));
+    }
+    match (listed().next(), draft.proposals.iter().find(|proposal| !proposal.entries.is_empty())) {
+        (Some(known), Some(voted)) if mapping.proposals.is_some() && listed().all(|proposal| proposal.entries.is_empty()) => {
+            let (expected, found) = (format!("ballots on proposals such as `{}`", known.proposal.id), &voted.proposal.id);
+            let hint = "`proposal` must name columns with the same ids in `[ballots]` and `[proposals]`";
+            Err(invalid(name, &expected, &format!("only ids such as `{found}`"), hint))
+        }
+        _ => Ok(()),
+    }
+}
+
+/// Lists the tables in a folder and below it, with numbers in their names in order. Hidden files and other records are left out.
+fn files_in(folder: &Path, depth: usize) -> Result<Vec<PathBuf>, Problems> {
+    let entries = std::fs::read_dir(folder).map_err(|error| settings::cannot_read(folder, &error, "check the path"))?;
+    let is_visible = |entry: &std::fs::DirEntry| !entry.file_name().to_string_lossy().starts_with(['.', '~']);
+    let mut paths: Vec<PathBuf> = entries.flatten().filter(is_visible).map(|entry| entry.path()).collect();
+    paths.sort_by_key(|path| (path.as_os_str().len(), path.clone()));
+    let mut files = Vec::new();
+    for path in paths {
+        if path.is_dir() && depth < MAX_FOLDER_DEPTH && !Record::is_in(&path) {
+            files.extend(files_in(&path, depth + 1)?);
+        } else if path.is_file()
+            && path.extension().is_some_and(|found| EXTENSIONS.iter().any(|known| found.eq_ignore_ascii_case(known)))
+        {
+            files.push(path);
+        }
+    }
+    Ok(files)
+}
+
+/// Adds a file to the draft. Returns why it is of no use, if it is readable but foreign.
+fn read_file(file: &str, bytes: Vec<u8>, mapping: &Mapping, draft: &mut Draft) -> Result<Option<Problem>, Problems> {
+    let mapped = mapped_headings(mapping).concat();
+    let score = |cell: &str| match mapped.iter().any(|heading| heading.to_lowercase() == cell.to_lowercase()) {
+        true => 10,
+        false => usize::from(cell.len() < 20 && formats::HEADINGS.contains(&plain_name(cell).as_str())),
+    };
+    let content = Content::decode(bytes, file, &score, &mut draft.notes)?;
+    let notation = Notation { decimal_mark: mapping.decimal_mark, time_format: mapping.time_format.as_deref() };
+    let tables = content.tables(file, &score, notation)?;
+    if mapping.ballots.is_none() && formats::read_loomio_poll(&tables, draft)? {
+        return Ok(None);
+    }
+    let mut is_known = false;
+    for table in &tables {
+        is_known |= read_mapped(table, mapping, draft)? || mapping.ballots.is_none() && read_unmapped(table, mapping, draft)?;
+    }
+    let widest = tables.iter().max_by_key(|table| table.columns.len());
+    Ok((!is_known && !widest.is_some_and(Table::is_empty_list)).then(|| foreign(file, widest, mapping)))
+}
+
+/// Returns the headings that each table of the mapping names.
+fn mapped_headings(mapping: &Mapping) -> Vec<Vec<&str>> {
+    let ballots = mapping.ballots.iter().map(BallotColumns::headings);
+    ballots
+        .chain(mapping.proposals.iter().map(ProposalColumns::headings))
+        .chain(mapping.holders.iter().map(HolderColumns::headings))
+        .collect()
+}
+
+/// Reads a table as whatever the mapping has all the columns of, and returns whether there is such a thing.
+fn read_mapped(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Result<bool, Problems> {
+    let has_all = |headings: Vec<&str>| headings.iter().all(|heading| table.column(heading).is_some());
+    let ballots = mapping.ballots.as_ref().filter(|columns| has_all(columns.headings()));
+    // A table of ballots describes their proposals too only if it names them in the same column.
+    let is_consistent =
+        |columns: &ProposalColumns| ballots.is_none_or(|ballots| ballots.proposal.as_ref() == Some(&columns.proposal));
+    let proposals = mapping.proposals.as_ref().filter(|columns| has_all(columns.headings()) && is_consistent(columns));
+    let holders =
+        mapping.holders.as_ref().filter(|columns| has_all(columns.headings()) && ballots.is_none() && proposals.is_none());
+    proposals.map_or(Ok(()), |columns| spreadsheet::read_proposals(table, columns, mapping, draft))?;
+    holders.map_or(Ok(()), |columns| spreadsheet::read_holders(table, columns, mapping, draft))?;
+    if let Some(columns) = ballots {
+        spreadsheet::read_ballots(table, columns, mapping, draft)?;
+        draft.formats.insert(spreadsheet::FORMAT);
+    }
+    Ok(ballots.is_some() || proposals.is_some() || holders.is_some())
+}
+
+/// Reads a table whose headings show what it is, and returns whether they do.
+fn read_unmapped(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Result<bool, Problems> {
+    if formats::read(table, mapping, draft)? {
+        return Ok(true);
+    } else if let Some(columns) = BallotColumns::guess(table) {
+        spreadsheet::read_ballots(table, &columns, mapping, draft)?;
+        draft.formats.insert(spreadsheet::FORMAT);
+        let proposals = columns.proposal.as_deref().and_then(|id| ProposalColumns::guess(table, id));
+        proposals.iter().try_for_each(|columns| spreadsheet::read_proposals(table, columns, mapping, draft))?;
+        let read = [columns.headings(), proposals.iter().flat_map(ProposalColumns::headings).collect()].concat();
+        let unread = table.columns.iter().filter(|heading| !read.contains(&heading.as_str()));
+        if let (None, unread @ [_, ..]) = (&columns.weight, &Vec::from_iter(unread.map(String::as_str))[..]) {
+            let message = format!("counting one vote per ballot, and ignoring `{}`", unread.join("`, `"));
+            draft.note(table.file, &message, "if a column holds weights, call it `weight` or name it in a mapping");
+        }
+    } else if let Some(columns) = ProposalColumns::guess(table, "proposal").filter(|_| table.column("voter").is_none()) {
+        spreadsheet::read_proposals(table, &columns, mapping, draft)?;
+    } else if let Some(columns) = HolderColumns::guess(table) {
+        spreadsheet::read_holders(table, &columns, mapping, draft)?;
+    } else {
+        return Ok(false);
+    }
+    Ok(true)
+}
+
+/// Explains why a file was not read: the column of the mapping that it lacks, or the columns that it has instead of known ones.
+fn foreign(file: &str, table: Option<&Table>, mapping: &Mapping) -> Problem {
+    let columns = Vec::from_iter(table.iter().flat_map(|table| &table.columns).map(String::as_str));
+    let more = if columns.len() > 8 { format!(" and {} more", columns.len() - 8) } else { String::new() };
+    let found = if columns.is_empty() {
+        "no table".to_owned()
+    } else {
+        format!("the columns `{}`{more}", columns[..columns.len().min(8)].join("`, `"))
+    };
+    let is_missing = |heading: &&str| table.is_none_or(|table| table.column(heading).is_none());
+    let closest = mapped_headings(mapping)
+        .into_iter()
+        .rev()
+        .max_by_key(|headings| headings.iter().filter(|heading| !is_missing(heading)).count());
+    match closest.and_then(|headings| headings.into_iter().find(is_missing)) {
+        Some(missing) => {
+            let hint = nearest_or_all(missing, &columns).filter(|hint| hint.starts_with("did you"));
+            Problem::of_file(file, format!("expected the column `{missing}` of the mapping, found {found}"))
+                .hint(hint.unwrap_or("correct the mapping, or leave out this file".to_owned()))
+        }
+        None => Problem::of_file(file, format!("expected an export of Snapshot, a Governor, Tally or Loomio, found {found}"))
+            .hint("name the columns `proposal`, `voter` and `choice`, or describe them with `--map`: see `folkmoot help import`"),
+    }
+}

@@ -1,0 +1,106 @@
+//! What an import read, what it dropped, and what does not add up.
+
+use crate::amount::Amount;
+use crate::ballot::Choice;
+use crate::record::{Discrepancy, Record};
+use serde::Serialize;
+use std::collections::BTreeMap;
+
+/// Why a ballot was dropped.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Dropped {
+    WithoutProposal,
+    Repeated,
+    Replaced,
+}
+
+/// The result of `folkmoot import`.
+#[derive(Clone, Debug, Default, Serialize)]
+pub struct ImportSummary {
+    /// The formats that were recognised.
+    pub formats: Vec<&'static str>,
+    /// Files that were read.
+    pub files: usize,
+    /// Proposals in the record.
+    pub proposals: usize,
+    /// Of those, the ones whose vote has ended and that were not cancelled.
+    pub decided: usize,
+    /// Proposals whose vote had not ended.
+    pub open: usize,
+    /// Proposals that were cancelled.
+    pub cancelled: usize,
+    /// Decided proposals that choose among options, rather than between yes and no.
+    pub polls: usize,
+    /// Decided proposals without any ballot.
+    pub without_ballots: usize,
+    /// Ballots in the files, the dropped ones included.
+    pub ballots_read: usize,
+    /// Ballots in the record.
+    pub ballots: usize,
+    /// Voters with a ballot in the files.
+    pub voters: usize,
+    /// Entries of the register of holders.
+    pub holders: usize,
+    /// Entries for members who did not vote.
+    pub absent: usize,
+    /// Ballots that were dropped because their proposal is not in the table of proposals.
+    pub without_proposal: usize,
+    /// Ballots that were dropped because they appear twice.
+    pub repeated: usize,
+    /// Ballots that were dropped because the voter voted again, or the source marks them as revoked or pending.
+    pub replaced: usize,
+    /// Ballots in the record that weigh nothing.
+    pub zero_weight: usize,
+    /// Ballots in the record whose choice is encrypted or empty.
+    pub without_choice: usize,
+    /// Decided proposals whose ballots do not add up to a stated total.
+    pub incomplete: usize,
+    /// Of those, the ones that have no ballots at all.
+    pub ballots_missing: usize,
+    /// Each total that the ballots do not add up to.
+    pub discrepancies: Vec<Discrepancy>,
+    /// The share of the stated yes and no votes for which there are no ballots; `None` if none are stated.
+    pub weight_missing: Option<f64>,
+    /// The rule in force, in words.
+    pub rule: String,
+    /// Whether no mapping gave that rule.
+    pub is_rule_assumed: bool,
+    /// The number of dropped ballots, by proposal and reason.
+    #[serde(skip)]
+    pub(crate) dropped: BTreeMap<(String, Dropped), usize>,
+}
+
+impl ImportSummary {
+    pub(crate) fn drop(&mut self, proposal: &str, reason: Dropped, n_ballots: usize) {
+        *self.dropped.entry((proposal.to_owned(), reason)).or_default() += n_ballots;
+        *match reason {
+            Dropped::WithoutProposal => &mut self.without_proposal,
+            Dropped::Repeated => &mut self.repeated,
+            Dropped::Replaced => &mut self.replaced,
+        } += n_ballots;
+    }
+
+    /// Adds the counts that follow from the finished record.
+    pub(crate) fn describe(&mut self, record: &Record) {
+        let (decided, left_out) = record.decided(true);
+        let ballots = || record.proposals.iter().flat_map(|proposal| &proposal.ballots);
+        (self.proposals, self.decided) = (record.proposals.len(), decided.len());
+        (self.open, self.cancelled) = (left_out.open, left_out.cancelled);
+        self.polls = decided.iter().filter(|proposal| proposal.is_poll).count();
+        self.without_ballots = decided.iter().filter(|proposal| proposal.ballots.is_empty()).count();
+        (self.ballots, self.holders) = (ballots().count(), record.holders.len());
+        self.ballots_read = self.ballots + self.without_proposal + self.repeated + self.replaced;
+        self.zero_weight = ballots().filter(|ballot| ballot.weight == Some(Amount::ZERO)).count();
+        self.without_choice = ballots().filter(|ballot| ballot.choice == Choice::Unknown).count();
+        let incomplete = || decided.iter().filter(|proposal| !proposal.is_complete());
+        self.incomplete = incomplete().count();
+        self.ballots_missing = incomplete().filter(|proposal| proposal.ballots.is_empty()).count();
+        self.discrepancies = incomplete().flat_map(|proposal| proposal.discrepancies.clone()).collect();
+        let stated: Amount = decided.iter().flat_map(|proposal| [proposal.stated_yes, proposal.stated_no]).flatten().sum();
+        let of_answers = self.discrepancies.iter().filter(|found| ["yes", "no"].contains(&found.total.as_str()));
+        let missing: Amount =
+            of_answers.map(|total| Amount(total.stated.unwrap_or_default().0.saturating_sub(total.found.0))).sum();
+        self.weight_missing = (stated > Amount::ZERO).then(|| missing.votes() / stated.votes());
+        self.rule = record.rules.describe(record.is_weighted());
+    }
+}

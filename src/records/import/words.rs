@@ -1,0 +1,96 @@
+//! What the words for choices and outcomes mean: as the mapping says, or else as is usual.
+
+use super::mapping::{ChoiceWords, OutcomeWords, Words};
+use crate::ballot::Answer;
+use crate::record::Outcome;
+
+/// In a list of the mapping, stands for every word that no list has.
+const ANY_OTHER: &str = "*";
+
+/// What a cell says of a member and a proposal.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Meaning {
+    Cast(Answer),
+    Absent,
+    NotAMember,
+}
+
+const MEANINGS: [Meaning; 5] =
+    [Meaning::Cast(Answer::Yes), Meaning::Cast(Answer::No), Meaning::Cast(Answer::Abstain), Meaning::Absent, Meaning::NotAMember];
+
+/// The usual words for each of [`MEANINGS`]. Numbers are not among them: choice 1 need not mean yes.
+const USUAL_CHOICES: [&str; 5] = [
+    "yes|y|for|aye|yea|yae|yay|in favor|in favour|approve|agree|consent|true",
+    "no|n|against|nay|reject|disagree|block|object|objection|false",
+    "abstain|abstained|abstention",
+    "absent|did not vote|not voted|not participated|apologies",
+    "not a member|not a member yet",
+];
+
+const OUTCOMES: [Option<Outcome>; 5] =
+    [Some(Outcome::Passed), Some(Outcome::Failed), Some(Outcome::Open), Some(Outcome::Cancelled), None];
+
+/// The usual words for each of [`OUTCOMES`].
+const USUAL_OUTCOMES: [&str; 5] = [
+    "passed|pass|accepted|approved|adopted|carried|enacted|succeeded|queued|executed",
+    "failed|fail|rejected|defeated|lost|lapsed",
+    "open|active|pending|draft",
+    "cancelled|canceled|withdrawn",
+    "|closed|finished",
+];
+
+fn listed(lists: [&Words; 5], word: &str) -> Option<usize> {
+    lists.iter().position(|list| list.contains(word))
+}
+
+fn usual(lists: [&str; 5], word: &str) -> Option<usize> {
+    lists.iter().position(|list| list.split('|').any(|usual| usual.eq_ignore_ascii_case(word)))
+}
+
+impl ChoiceWords {
+    fn lists(&self) -> [&Words; 5] {
+        [&self.yes, &self.no, &self.abstain, &self.absent, &self.not_a_member]
+    }
+
+    /// Returns whether the mapping has words for yes or no.
+    pub fn names_answers(&self) -> bool {
+        !self.yes.0.is_empty() || !self.no.0.is_empty()
+    }
+
+    /// Returns the meaning that the mapping lists for a word, or else its usual one.
+    pub fn known(&self, word: &str) -> Option<Meaning> {
+        listed(self.lists(), word).or_else(|| usual(USUAL_CHOICES, word)).map(|at| MEANINGS[at])
+    }
+
+    /// Returns the meaning of the words that have no other.
+    pub fn of_other_words(&self) -> Option<Meaning> {
+        listed(self.lists(), ANY_OTHER).map(|at| MEANINGS[at])
+    }
+
+    /// Returns what each option of a proposal means, if it has one for yes, any for no, and no others but abstentions. A label counts
+    /// by a first word that punctuation sets off, as in `Yes, fund it`.
+    pub fn answers_of(&self, labels: &[String]) -> Option<Vec<Answer>> {
+        let answer = |(label, number): (&String, u32)| {
+            let start = label.trim_start_matches(|c: char| !c.is_alphanumeric());
+            let (word, rest) = start.split_at(start.find(|c: char| !c.is_alphanumeric()).unwrap_or(start.len()));
+            let is_set_off = !rest.trim_start().starts_with(|c: char| c.is_alphanumeric() || c == '/');
+            let first_word = if is_set_off && word.len() > 1 { word } else { label };
+            let by_number = || listed(self.lists(), &number.to_string()).map(|at| MEANINGS[at]);
+            match self.known(label).or_else(|| self.known(first_word)).or_else(by_number)? {
+                Meaning::Cast(answer) => Some(answer),
+                Meaning::Absent | Meaning::NotAMember => None,
+            }
+        };
+        let answers: Vec<Answer> = labels.iter().zip(1..).map(answer).collect::<Option<_>>()?;
+        let count = |wanted| answers.iter().filter(|answer| **answer == wanted).count();
+        (count(Answer::Yes) == 1 && count(Answer::No) > 0).then_some(answers)
+    }
+}
+
+impl OutcomeWords {
+    /// Returns the meaning of a word, if it has one; that may be that the outcome is not stated.
+    pub fn meaning(&self, word: &str) -> Option<Option<Outcome>> {
+        let lists = [&self.passed, &self.failed, &self.open, &self.cancelled, &self.unknown];
+        listed(lists, word).or_else(|| usual(USUAL_OUTCOMES, word)).or_else(|| listed(lists, ANY_OTHER)).map(|at| OUTCOMES[at])
+    }
+}

@@ -1,0 +1,125 @@
+//! A voting record: proposals with their ballots, and the rule that was in force.
+
+use crate::amount::Amount;
+use crate::ballot::{Answer, Ballot, Choice};
+use crate::moment::Moment;
+use crate::rule::Rules;
+use serde::Serialize;
+
+/// An organisation's past votes.
+#[derive(Clone, Debug)]
+pub struct Record {
+    /// What messages call it.
+    pub(crate) name: String,
+    /// In the order of their opening.
+    pub(crate) proposals: Vec<Proposal>,
+    pub(crate) voters: Vec<String>,
+    /// Everybody entitled to vote, with their weight, if there is a register.
+    pub(crate) holders: Vec<(String, Amount)>,
+    pub(crate) rules: Rules,
+}
+
+/// What a record says became of a proposal.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Outcome {
+    /// It was accepted.
+    Passed,
+    /// It was voted down, or missed its quorum.
+    Failed,
+    /// The vote had not ended.
+    Open,
+    /// It was withdrawn or cancelled.
+    Cancelled,
+}
+
+impl Outcome {
+    /// Returns the word for it in tables.
+    pub fn word(self) -> &'static str {
+        ["passed", "failed", "open", "cancelled"][self as usize]
+    }
+}
+
+/// One vote. Whatever the source does not say is `None` or empty.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Proposal {
+    pub id: String,
+    pub opens: Option<Moment>,
+    pub closes: Option<Moment>,
+    pub kind: String,
+    pub options: Vec<String>,
+    /// Its own threshold.
+    pub quorum: Option<Amount>,
+    pub electorate: Option<Amount>,
+    pub stated_yes: Option<Amount>,
+    pub stated_no: Option<Amount>,
+    pub outcome: Option<Outcome>,
+    pub ballots: Vec<Ballot>,
+    /// Whether it chooses among options, rather than between yes and no.
+    pub is_poll: bool,
+    /// Where the ballots differ from the stated totals.
+    pub discrepancies: Vec<Discrepancy>,
+}
+
+impl Proposal {
+    pub fn is_decided(&self) -> bool {
+        !matches!(self.outcome, Some(Outcome::Open | Outcome::Cancelled))
+    }
+
+    /// Returns whether its ballots add up to what the source states.
+    pub fn is_complete(&self) -> bool {
+        self.discrepancies.is_empty()
+    }
+
+    pub fn weight_of(&self, answer: Answer) -> Amount {
+        self.ballots.iter().filter(|ballot| ballot.choice == Choice::Answer(answer)).map(Ballot::votes).sum()
+    }
+}
+
+/// A total that the source states and the ballots do not add up to.
+#[derive(Clone, Debug, Serialize)]
+pub struct Discrepancy {
+    /// The proposal's id.
+    pub proposal: String,
+    /// Which total: `yes`, `no`, `weight` (of all ballots) or `ballots` (their number).
+    pub total: String,
+    /// What the source states; `None` for a decided proposal that has neither a total nor a readable ballot.
+    pub stated: Option<Amount>,
+    /// What the ballots add up to.
+    pub found: Amount,
+}
+
+/// The numbers of proposals that an analysis leaves out.
+#[derive(Clone, Copy, Debug, Default, Serialize)]
+pub struct LeftOut {
+    /// Their vote had not ended.
+    pub open: usize,
+    /// They were cancelled.
+    pub cancelled: usize,
+    /// Their ballots do not add up to the stated totals.
+    pub incomplete: usize,
+}
+
+impl Record {
+    /// Returns the decided proposals, with or without those whose ballots do not add up, and counts the others.
+    pub(crate) fn decided(&self, with_incomplete: bool) -> (Vec<&Proposal>, LeftOut) {
+        let count = |outcome| self.proposals.iter().filter(|proposal| proposal.outcome == Some(outcome)).count();
+        let (kept, incomplete): (Vec<_>, Vec<_>) = self
+            .proposals
+            .iter()
+            .filter(|proposal| proposal.is_decided())
+            .partition(|proposal| with_incomplete || proposal.is_complete());
+        (kept, LeftOut { open: count(Outcome::Open), cancelled: count(Outcome::Cancelled), incomplete: incomplete.len() })
+    }
+
+    /// Refuses rules that name something which the record lacks.
+    pub(crate) fn check(&self, rules: &Rules) -> Result<(), folkmoot_model::scenario::Problems> {
+        let kinds = self.proposals.iter().map(|proposal| proposal.kind.as_str()).collect();
+        rules.check(&kinds, self.proposals.iter().any(|proposal| proposal.quorum.is_some()))
+    }
+
+    /// Returns whether any ballot counts for something other than one vote.
+    pub(crate) fn is_weighted(&self) -> bool {
+        self.proposals.iter().flat_map(|proposal| &proposal.ballots).any(|ballot| ballot.votes() != Amount::ONE)
+    }
+}

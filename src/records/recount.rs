@@ -1,0 +1,223 @@
+//! Counts a record again, under the rule in force and under another, as if everybody had voted as they did.
+
+use crate::amount::Amount;
+use crate::count::{Counter, Terms};
+use crate::polls;
+use crate::record::{LeftOut, Outcome, Proposal, Record};
+use crate::rule::Rules;
+use folkmoot_base::rules::turnout::next_usual;
+use folkmoot_base::units::Ratio;
+use folkmoot_model::scenario::Problems;
+use serde::Serialize;
+
+/// The result of `folkmoot recount`. Each pair holds the rule in force, then the other rule.
+#[derive(Clone, Debug, Serialize)]
+pub struct Recount {
+    /// Both rules in words.
+    pub rules: [String; 2],
+    /// The proposals that were not counted.
+    pub left_out: LeftOut,
+    /// How the rule in force agrees with the outcomes of the decisions that were counted.
+    pub reproduction: Reproduction,
+    /// How it agrees with those that were left out as incomplete.
+    pub reproduction_of_incomplete: Reproduction,
+    /// The numbers of decisions that pass.
+    pub passed: [usize; 2],
+    /// The decisions between yes and no, in the order of their opening.
+    pub decisions: Vec<Decision>,
+    /// The choices among options.
+    pub polls: Vec<Poll>,
+    /// The voters who were decisive at least once, the most often first.
+    pub decisive: Vec<DecisiveVoter>,
+}
+
+/// How a rule agrees with the recorded outcomes.
+#[derive(Clone, Debug, Default, Serialize)]
+pub struct Reproduction {
+    /// Decisions with a recorded outcome.
+    pub stated: usize,
+    /// The ids of those in which the rule gives the other outcome.
+    pub differing: Vec<String>,
+}
+
+/// One decision between yes and no.
+#[derive(Clone, Debug, Serialize)]
+pub struct Decision {
+    /// Its id.
+    pub proposal: String,
+    /// When it opened, if that is known.
+    pub opens: Option<String>,
+    /// Its outcome in the record, if that states one.
+    pub recorded: Option<Outcome>,
+    /// Whether its ballots add up to the stated totals.
+    pub is_complete: bool,
+    /// Its ballots for yes, no and abstain.
+    pub ballots: [u32; 3],
+    /// Its count under each rule.
+    pub counts: [Counted; 2],
+    /// Why the outcomes differ; `None` if they do not.
+    pub changed_by: Option<Cause>,
+}
+
+/// One decision under one rule.
+#[derive(Clone, Copy, Debug, Serialize)]
+pub struct Counted {
+    /// The weight in favour, as the rule's majority counts it.
+    pub yes: Amount,
+    /// The weight against.
+    pub no: Amount,
+    /// The weight that abstained.
+    pub abstain: Amount,
+    /// The votes that count towards the quorum, as a multiple of it; of several, the one furthest from being met. `None` without any.
+    pub quorum_reached: Option<f64>,
+    /// Whether it meets `quorum`, `threshold` and `approval`.
+    pub meets_quorum: bool,
+    /// Whether it has its `majority`.
+    pub has_majority: bool,
+    /// Whether both hold.
+    pub passes: bool,
+    /// Whether that depends on digits beyond the eighteenth significant one.
+    pub depends_on_rounding: bool,
+}
+
+/// Why a decision changes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Cause {
+    /// It has its majority under both rules, and its quorum under one.
+    Quorum,
+    /// It has its majority under one rule only, whatever its quorum.
+    Majority,
+}
+
+/// One choice among options, which are numbered from 1.
+#[derive(Clone, Debug, Serialize)]
+pub struct Poll {
+    /// Its id.
+    pub proposal: String,
+    /// The labels of its options.
+    pub options: Vec<String>,
+    /// Its number of ballots.
+    pub ballots: usize,
+    /// Under each rule, each option with its score, the highest first.
+    pub scores: [Vec<(u32, Amount)>; 2],
+    /// Under each rule, the options with the highest score.
+    pub leaders: [Vec<u32>; 2],
+    /// Whether no option leads under both rules.
+    pub is_changed: bool,
+}
+
+/// A voter without whose ballot some decisions would have had the other outcome.
+#[derive(Clone, Debug, Serialize)]
+pub struct DecisiveVoter {
+    /// The name or address.
+    pub voter: String,
+    /// The decisions that the voter took part in.
+    pub ballots: usize,
+    /// The number of them that the voter decided, under each rule.
+    pub decisive: [usize; 2],
+}
+
+/// Counts the decided proposals under the rule in force and under `other`, or under the first twice if there is no other.
+/// `with_incomplete` includes those whose ballots do not add up to the stated totals.
+///
+/// # Errors
+/// When a rule needs something that the record does not have, and when no proposal can be counted.
+pub fn recount(record: &Record, other: Option<&Rules>, with_incomplete: bool) -> Result<Recount, Problems> {
+    let rules = [&record.rules, other.unwrap_or(&record.rules)];
+    let counters = [Counter::new(rules[0], record)?, Counter::new(rules[1], record)?];
+    let (mut decisions, mut polls, mut usual_turnout) = (Vec::new(), Vec::new(), [Ratio::HALF; 2]);
+    let mut reproductions = [Reproduction::default(), Reproduction::default()];
+    let mut voters = vec![(0, [0; 2]); record.voters.len()];
+    for proposal in record.decided(true).0 {
+        let is_counted = with_incomplete || proposal.is_complete();
+        let terms = |at: usize| counters[at].terms(proposal).map(|terms| Terms { usual_turnout: usual_turnout[at], ..terms });
+        if proposal.is_poll {
+            polls.extend(is_counted.then(|| Ok::<_, Problems>(count_poll(proposal, [terms(0)?, terms(1)?]))).transpose()?);
+            continue;
+        }
+        let terms = [terms(0)?, terms(usize::from(is_counted))?];
+        let decision = count_decision(proposal, &terms);
+        let reproduction = &mut reproductions[usize::from(!is_counted)];
+        reproduction.stated += usize::from(proposal.outcome.is_some());
+        let differs = proposal.outcome.is_some_and(|outcome| (outcome == Outcome::Passed) != decision.counts[0].passes);
+        reproduction.differing.extend(differs.then(|| proposal.id.clone()));
+        if is_counted {
+            count_decisive(proposal, &terms, &mut voters);
+            usual_turnout = terms.map(|terms| next_usual(terms.usual_turnout, terms.turnout(&terms.tally(&proposal.ballots))));
+            decisions.push(decision);
+        }
+    }
+    let left_out = record.decided(with_incomplete).1;
+    if decisions.is_empty() && polls.is_empty() {
+        let LeftOut { open, cancelled, incomplete } = left_out;
+        let found = format!("none: {open} are open, {cancelled} cancelled and {incomplete} incomplete");
+        let hint = "`--incomplete` counts proposals whose ballots do not add up to the stated totals";
+        return Err(crate::invalid(&record.name, "a decided proposal", &found, hint));
+    }
+    let decisive = record.voters.iter().zip(voters).filter(|(_, (_, decisive))| *decisive != [0; 2]);
+    let mut decisive =
+        Vec::from_iter(decisive.map(|(voter, (ballots, decisive))| DecisiveVoter { voter: voter.clone(), ballots, decisive }));
+    let rank = |voter: &DecisiveVoter| std::cmp::Reverse(voter.decisive[0].max(voter.decisive[1]));
+    decisive.sort_by(|one, other| (rank(one), &one.voter).cmp(&(rank(other), &other.voter)));
+    let [reproduction, reproduction_of_incomplete] = reproductions;
+    let passed = [0, 1].map(|rule| decisions.iter().filter(|decision| decision.counts[rule].passes).count());
+    let rules = rules.map(|rules| rules.describe(record.is_weighted()));
+    Ok(Recount { rules, left_out, reproduction, reproduction_of_incomplete, passed, decisions, polls, decisive })
+}
+
+fn count_decision(proposal: &Proposal, terms: &[Terms; 2]) -> Decision {
+    let tallies = terms.map(|terms| terms.tally(&proposal.ballots));
+    let counts = [0, 1].map(|rule| {
+        let (terms, tally) = (&terms[rule], &tallies[rule]);
+        let (verdict, [yes, no, abstain]) = (terms.verdict(tally), tally.adjusted());
+        Counted {
+            yes,
+            no,
+            abstain,
+            quorum_reached: terms.quorum_reached(tally),
+            meets_quorum: verdict.meets_quorum,
+            has_majority: verdict.has_majority,
+            passes: verdict.passes(),
+            depends_on_rounding: terms.depends_on_rounding(tally),
+        }
+    });
+    let cause = if counts[0].has_majority == counts[1].has_majority { Cause::Quorum } else { Cause::Majority };
+    Decision {
+        proposal: proposal.id.clone(),
+        opens: proposal.opens.map(|opens| opens.to_string()),
+        recorded: proposal.outcome,
+        is_complete: proposal.is_complete(),
+        ballots: tallies[0].heads,
+        counts,
+        changed_by: (counts[0].passes != counts[1].passes).then_some(cause),
+    }
+}
+
+/// Adds to each voter's number of ballots, and of decisions that would have had the other outcome without the ballot.
+fn count_decisive(proposal: &Proposal, terms: &[Terms; 2], voters: &mut [(usize, [usize; 2])]) {
+    let answered = || proposal.ballots.iter().filter_map(|ballot| Some((ballot, ballot.choice.answer()?)));
+    answered().for_each(|(ballot, _)| voters[ballot.voter as usize].0 += 1);
+    for (rule, terms) in terms.iter().enumerate() {
+        let tally = terms.tally(&proposal.ballots);
+        let passes = terms.verdict(&tally).passes();
+        for (ballot, answer) in answered() {
+            let without = tally.change(answer, terms.weights(ballot), false);
+            voters[ballot.voter as usize].1[rule] += usize::from(terms.verdict(&without).passes() != passes);
+        }
+    }
+}
+
+fn count_poll(proposal: &Proposal, terms: [Terms; 2]) -> Poll {
+    let scores = terms.map(|terms| polls::scores(proposal, &terms));
+    let leaders = scores.each_ref().map(|scores| polls::leaders(scores));
+    let is_changed = leaders[0] != leaders[1] && !leaders[0].iter().any(|option| leaders[1].contains(option));
+    Poll {
+        proposal: proposal.id.clone(),
+        options: proposal.options.clone(),
+        ballots: proposal.ballots.len(),
+        scores,
+        leaders,
+        is_changed,
+    }
+}

@@ -1,0 +1,337 @@
+//! The rule by which a record is counted: the keys of a scenario's `vote` that bear on the count, and a few that only a record needs.
+
+use crate::amount::Amount;
+use crate::{invalid, settings};
+use folkmoot_base::format;
+use folkmoot_base::rules::majority::Majority;
+use folkmoot_base::rules::quorum::{Quorum, QuorumBase, Rounding};
+use folkmoot_base::rules::weight::{Basis, Curve};
+use folkmoot_base::rules::{Mechanism, Vote};
+use folkmoot_base::text::{Prose, at_least, exact_part};
+use folkmoot_base::units::{Ratio, Weight};
+use folkmoot_base::written::{Factor, Threshold};
+use folkmoot_model::scenario::{Document, Problems, Scenario};
+use serde::{Deserialize, Serialize};
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
+
+const HINT: &str = "copy the record's `rule.toml` and change it; `folkmoot help recount` lists the keys";
+
+/// What a ballot weighs.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Weighing {
+    #[default]
+    #[serde(alias = "tokens", alias = "reputation", alias = "contribution")]
+    Recorded,
+    PerSeat,
+}
+
+/// What a cap is a share of.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum CapBase {
+    #[default]
+    Electorate,
+    Cast,
+}
+
+/// Whether weights are taken before or after `weight`, `curve` and `cap`. Its number is a position in a pair of tallies.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Weights {
+    Recorded,
+    Adjusted,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Ranked {
+    #[default]
+    RunOff,
+    FirstPreference,
+}
+
+/// The ballots that count towards a threshold.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Counts {
+    For,
+    Participation,
+    ForAndAbstain,
+    ForAndAgainst,
+}
+
+impl Counts {
+    /// Returns the engine's quorum of these ballots.
+    pub fn quorum(self, share: Ratio) -> Quorum {
+        match self {
+            Counts::For => Quorum::For(share),
+            Counts::Participation => Quorum::Participation(share),
+            Counts::ForAndAbstain => Quorum::ForAndAbstain(share),
+            Counts::ForAndAgainst => Quorum::ForAndAgainst(share),
+        }
+    }
+
+    pub fn of(quorum: Quorum) -> Option<Counts> {
+        match quorum.counted() {
+            QuorumBase::Yes => Some(Counts::For),
+            QuorumBase::Cast => Some(Counts::Participation),
+            QuorumBase::YesAndAbstain => Some(Counts::ForAndAbstain),
+            QuorumBase::YesAndNo => Some(Counts::ForAndAgainst),
+            QuorumBase::No => None,
+        }
+    }
+}
+
+/// A quorum whose amount is each proposal's own, from the record's column `quorum`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
+#[serde(deny_unknown_fields)]
+pub struct OwnThreshold {
+    pub counts: Counts,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub times: Option<Factor>,
+}
+
+macro_rules! keys {
+    ($($(#[$attribute:meta])* $key:ident: $kind:ty,)*) => {
+        /// A rule as a file has it. A kind of decision takes the keys that it leaves out from the general rule.
+        #[derive(Clone, Debug, Default, Deserialize, Serialize)]
+        #[serde(deny_unknown_fields)]
+        pub struct Keys {
+            $($(#[$attribute])* pub $key: Option<$kind>,)*
+            #[serde(default, skip_serializing)]
+            kinds: BTreeMap<String, Keys>,
+        }
+
+        impl Keys {
+            fn over(&self, general: &Keys) -> Keys {
+                Keys { $($key: self.$key.or(general.$key),)* kinds: BTreeMap::new() }
+            }
+        }
+    };
+}
+
+keys! {
+    weight: Weighing,
+    curve: Curve,
+    cap: Ratio,
+    cap_of: CapBase,
+    quorum: Quorum,
+    rounding: Rounding,
+    threshold: OwnThreshold,
+    #[serde(default, deserialize_with = "Threshold::read")]
+    approval: Ratio,
+    quorum_on: Weights,
+    majority: Majority,
+    electorate: Weight,
+    members: u32,
+    ranked: Ranked,
+}
+
+impl Keys {
+    /// Returns what is wrong beyond the types of the keys: the path behind `prefix`, a message and a hint.
+    pub fn faults(&self, prefix: &str) -> Vec<(String, String, &'static str)> {
+        let nested = self.kinds.iter().filter(|(_, keys)| !keys.kinds.is_empty());
+        let message = || "expected the keys of a rule, found `kinds` inside a kind".to_owned();
+        nested.map(|(kind, _)| (format!("{prefix}kinds.{kind}.kinds"), message(), "move it to the top")).collect()
+    }
+
+    /// Returns whether it counts anything other than the recorded weights.
+    pub fn adjusts_weights(&self, is_weighted: bool) -> bool {
+        let reshapes = self.weight == Some(Weighing::PerSeat) || self.curve == Some(Curve::SquareRoot);
+        is_weighted && reshapes || self.cap.is_some()
+    }
+
+    /// Returns its approval, unless that asks for nothing.
+    pub fn required_approval(&self) -> Option<Ratio> {
+        self.approval.filter(|share| share.num > 0)
+    }
+
+    /// Returns its quorum, or none if that asks for nothing.
+    pub fn required_quorum(&self) -> Quorum {
+        self.quorum.filter(|quorum| quorum.share().is_none_or(|share| share.num > 0)).unwrap_or_default()
+    }
+
+    fn to_toml(&self) -> String {
+        let table = toml::Table::try_from(self).expect("a rule is a table");
+        table.iter().map(|(key, value)| format!("{key} = {value}\n")).collect()
+    }
+
+    fn describe(&self, is_weighted: bool) -> String {
+        let votes = |weight: Weight| format!("{} votes", format::trimmed(weight.votes(), 6));
+        let majority = match self.majority.unwrap_or_default() {
+            Majority::Margin(margin) => Prose::of(format!("it passes if yes leads by more than {}", votes(margin))),
+            majority => majority.provisions(),
+        };
+        let threshold = self.threshold.map(|OwnThreshold { counts, times }| {
+            let counted = ["in favour", "cast", "in favour or abstaining", "for or against"][counts as usize];
+            format!(
+                "the votes {counted} must reach {}the proposal's own threshold",
+                times.map_or_else(String::new, |n| format!("{n} times "))
+            )
+        });
+        let (quorum, approval) = (self.required_quorum(), self.required_approval());
+        let has_requirement = threshold.is_some() || approval.is_some();
+        let whole = if self.cap_of == Some(CapBase::Cast) { "the weight cast" } else { "all holdings" };
+        Prose::default()
+            .and_if(is_weighted && self.weight == Some(Weighing::PerSeat), "each voter has one vote")
+            .and_if(self.curve == Some(Curve::SquareRoot), "the square root of each weight counts")
+            .and_any(self.cap.map(|cap| format!("no ballot counts for more than {} of {whole}", exact_part(cap))))
+            .then(majority)
+            .then(
+                (quorum != Quorum::None || !has_requirement)
+                    .then(|| quorum.provisions(self.rounding.unwrap_or_default(), &votes)),
+            )
+            .and_any(approval.map(|share| format!("{} of all votes must be in favour", at_least(share, exact_part))))
+            .and_any(threshold)
+            .and_if(
+                self.quorum_on == Some(Weights::Recorded) && self.adjusts_weights(is_weighted),
+                "the quorum counts recorded weights",
+            )
+            .and_if(self.ranked == Some(Ranked::FirstPreference), "ranked ballots count for their first preference")
+            .text()
+    }
+}
+
+/// The rule of a vote, and its exceptions for some kinds of decision.
+#[derive(Clone, Debug)]
+pub struct Rules {
+    /// The file, as messages call it.
+    pub(crate) name: String,
+    /// As written.
+    keys: Keys,
+    /// Each kind's rule, with the keys that it takes from the general one.
+    kinds: BTreeMap<String, Keys>,
+}
+
+impl Rules {
+    pub(crate) fn new(name: &str, keys: Keys) -> Rules {
+        let kinds = keys.kinds.iter().map(|(kind, own)| (kind.clone(), own.over(&keys))).collect();
+        Rules { name: name.to_owned(), keys, kinds }
+    }
+
+    /// Returns the rule that is taken where nobody states one: more yes than no, and any threshold that the proposals have.
+    pub(crate) fn assumed(threshold: Option<Counts>) -> Rules {
+        let threshold = threshold.map(|counts| OwnThreshold { counts, times: None });
+        Rules::new("the assumed rule", Keys { majority: Some(Majority::Half), threshold, ..Keys::default() })
+    }
+
+    /// Reads a file of rules, or takes the vote of a scenario. `stage` picks one of several, as `KIND` or `KIND.STAGE`.
+    ///
+    /// # Errors
+    /// When the file is neither, and when a scenario does not have exactly one such vote.
+    pub fn load(path: &Path, stage: Option<&str>) -> Result<Rules, Problems> {
+        let (name, text) = (path.display().to_string(), settings::read_text(path, HINT)?);
+        if Document::parse(&name, &text).is_ok_and(|document| document.says("schema")) {
+            return Ok(Rules::new(&name, keys_of_scenario(&name, &Scenario::load(path)?, stage)?));
+        } else if let Some(stage) = stage {
+            return Err(invalid(
+                &name,
+                &format!("a scenario with the stage `{stage}`"),
+                "a file of rules",
+                "leave out `--stage`",
+            ));
+        }
+        let keys: Keys = settings::parse(&name, &text, HINT)?;
+        match keys.faults("").pop() {
+            Some((path, message, hint)) => Err(Document::parse(&name, &text)?.at(&path, message).hint(hint).into()),
+            None => Ok(Rules::new(&name, keys)),
+        }
+    }
+
+    /// Returns the rule of a kind of decision, and the kind's name if it has a rule of its own.
+    pub(crate) fn of_kind(&self, kind: &str) -> (&Keys, Option<&str>) {
+        self.kinds.get_key_value(kind).map_or((&self.keys, None), |(name, keys)| (keys, Some(name)))
+    }
+
+    /// Refuses a rule for a kind that is not among the known ones, and a threshold where no proposal has one.
+    pub(crate) fn check(&self, known: &BTreeSet<&str>, has_thresholds: bool) -> Result<(), Problems> {
+        if let Some(kind) = self.kinds.keys().find(|kind| !known.contains(kind.as_str())) {
+            let known = Vec::from_iter(known.iter().copied().filter(|kind| !kind.is_empty()));
+            let hint = folkmoot_model::scenario::nearest_or_all(kind, &known).filter(|_| !known.is_empty());
+            let hint = hint.unwrap_or("the record's column `kind` is empty".to_owned());
+            return Err(invalid(&self.name, "a kind of decision that the record has", &format!("`{kind}`"), &hint));
+        }
+        if !has_thresholds && self.kinds.values().chain([&self.keys]).any(|keys| keys.threshold.is_some()) {
+            let hint = "for one amount that holds for all, write `quorum = { for_weight = 1_000 }`";
+            return Err(invalid(&self.name, "amounts for `threshold` in the record's column `quorum`", "none", hint));
+        }
+        Ok(())
+    }
+
+    pub(crate) fn describe(&self, is_weighted: bool) -> String {
+        let kinds = self.kinds.iter().map(|(kind, keys)| format!("\nFor the kind `{kind}`: {}", keys.describe(is_weighted)));
+        self.keys.describe(is_weighted) + &kinds.collect::<String>()
+    }
+
+    pub(crate) fn to_toml(&self, is_assumed: bool) -> String {
+        let source = if is_assumed { "It is assumed: correct it" } else { "It comes from the mapping" };
+        let general = Keys { majority: Some(self.keys.majority.unwrap_or_default()), ..self.keys.clone() };
+        let kinds = self
+            .keys
+            .kinds
+            .iter()
+            .map(|(kind, keys)| format!("\n[kinds.{}]\n{}", toml::Value::from(kind.as_str()), keys.to_toml()));
+        let head = format!("# The rule that was in force. {source}.\n# `folkmoot help recount` lists the keys.\n\n");
+        head + &general.to_toml() + &kinds.collect::<String>()
+    }
+}
+
+/// Returns the keys of a scenario's vote that bear on the count.
+fn keys_of_scenario(name: &str, scenario: &Scenario, wanted: Option<&str>) -> Result<Keys, Problems> {
+    let stages = scenario.kinds.iter().flat_map(|kind| kind.route.iter().map(move |stage| (kind, stage)));
+    let votes: Vec<(String, &Vote)> = Vec::from_iter(stages.filter_map(|(kind, stage)| match &stage.mechanism {
+        Mechanism::Vote(vote) => Some((format!("{}.{}", kind.name, stage.name), vote)),
+        _ => None,
+    }));
+    let is_wanted = |path: &str| wanted.is_none_or(|wanted| path == wanted || path.split('.').next() == Some(wanted));
+    let [(path, vote)] = Vec::from_iter(votes.iter().filter(|(path, _)| is_wanted(path)))[..] else {
+        let all = Vec::from_iter(votes.iter().map(|(path, _)| format!("`{path}`"))).join(", ");
+        let hint = if votes.is_empty() { HINT.to_owned() } else { format!("choose one with `--stage`: {all}") };
+        let n_found = votes.iter().filter(|(path, _)| is_wanted(path)).count();
+        return Err(invalid(name, "one stage with a `vote`", &n_found.to_string(), &hint));
+    };
+    let unsupported = [
+        ("weight.mixed", matches!(vote.weight, Basis::Mixed(_))),
+        ("delegation", vote.delegation.is_some()),
+        ("veto", vote.veto.is_some()),
+        ("confirm", vote.confirm.is_some()),
+        ("casting_vote", vote.casting_vote.is_some()),
+    ];
+    if let Some((key, _)) = unsupported.into_iter().find(|(_, is_used)| *is_used) {
+        let hint = "a record does not show what that would do: remove it for the recount";
+        return Err(invalid(name, "a vote that follows from its ballots", &format!("`{key}` in `{path}`"), hint));
+    }
+    // The scenario counts tokens in a unit of its own.
+    let in_votes = |weight: Weight| match vote.weight {
+        Basis::Tokens => Amount::from_votes(weight.0 as f64 / scenario.per_token).to_weight(),
+        _ => weight,
+    };
+    Ok(Keys {
+        weight: Some(if vote.weight == Basis::PerSeat { Weighing::PerSeat } else { Weighing::Recorded }),
+        curve: Some(vote.curve),
+        cap: vote.cap,
+        quorum: Some(with_amount(vote.quorum, in_votes)),
+        rounding: Some(vote.rounding),
+        approval: vote.approval,
+        // As in the engine.
+        quorum_on: Some(Weights::Adjusted),
+        majority: Some(with_margin(vote.majority, in_votes)),
+        ..Keys::default()
+    })
+}
+
+/// Converts the amount of a quorum that is a number of votes.
+pub(crate) fn with_amount(quorum: Quorum, convert: impl Fn(Weight) -> Weight) -> Quorum {
+    match quorum {
+        Quorum::ForWeight(votes) => Quorum::ForWeight(convert(votes)),
+        Quorum::ParticipationWeight(votes) => Quorum::ParticipationWeight(convert(votes)),
+        other => other,
+    }
+}
+
+/// Converts the amount of a majority by margin.
+pub(crate) fn with_margin(majority: Majority, convert: impl Fn(Weight) -> Weight) -> Majority {
+    if let Majority::Margin(margin) = majority { Majority::Margin(convert(margin)) } else { majority }
+}
