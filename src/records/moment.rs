@@ -50,6 +50,14 @@ impl Moment {
         TIME_FORMATS.iter().chain(&DATE_FORMATS).find_map(|format| parse_as(text, format))
     }
 
+    /// Reads a date that is a number: `20240314`, or a spreadsheet's count of days, in which 1970 begins at 25 569.
+    pub fn of_day_number(number: u64) -> Option<Moment> {
+        match number {
+            10_000..100_000 => Moment::at((number as i64 - 25_569) * 86_400),
+            _ => parse_as(&number.to_string(), "%Y%m%d"),
+        }
+    }
+
     /// Returns the time, if it lies in the years 1000 to 9999: `01/02/03` is no date of the year 1.
     pub fn at(seconds: i64) -> Option<Moment> {
         (-30_610_224_000..253_402_300_800).contains(&seconds).then_some(Moment::Time(seconds))

@@ -8,6 +8,7 @@ use crate::record::Proposal;
 use crate::table::Row;
 use folkmoot_model::scenario::Problem;
 use std::collections::{BTreeMap, BTreeSet};
+use unicode_normalization::UnicodeNormalization;
 
 /// A contract's amounts are read with these decimals until all are known. That keeps every digit of a token's smallest units, and six
 /// decimals of amounts that turn out to be votes.
@@ -102,12 +103,17 @@ pub fn normalised(name: &str) -> String {
     if is_hexadecimal { name.to_ascii_lowercase() } else { name.split_whitespace().collect::<Vec<_>>().join(" ") }
 }
 
+/// Returns what all spellings of a name share, whatever their case and their Unicode form.
+fn identity(name: &str) -> String {
+    if name.is_ascii() { name.to_ascii_lowercase() } else { name.nfkc().flat_map(char::to_lowercase).collect() }
+}
+
 impl Draft {
     /// Returns the proposal with this id, which is added if it is new.
     pub fn proposal(&mut self, id: &str) -> &mut ProposalDraft {
         let position = self.proposal_positions.get(id).copied().unwrap_or_else(|| {
-            *self.proposal_positions.entry(normalised(id)).or_insert_with_key(|id| {
-                let proposal = Proposal { id: id.clone(), ..Proposal::default() };
+            *self.proposal_positions.entry(identity(&normalised(id))).or_insert_with(|| {
+                let proposal = Proposal { id: normalised(id), ..Proposal::default() };
                 self.proposals.push(ProposalDraft { proposal, ..ProposalDraft::default() });
                 self.proposals.len() - 1
             })
@@ -126,7 +132,7 @@ impl Draft {
     /// Adds a ballot. Names that differ only in case are the same voter.
     pub fn add(&mut self, row: &Row, Cast { proposal, voter, mark, weight, time }: Cast) {
         let name = normalised(voter);
-        let voter = *self.voter_positions.entry(name.to_lowercase()).or_insert_with(|| {
+        let voter = *self.voter_positions.entry(identity(&name)).or_insert_with(|| {
             self.voters.push(name);
             self.voters.len() as u32 - 1
         });

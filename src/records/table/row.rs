@@ -54,7 +54,14 @@ impl Row<'_> {
     pub fn moment(&self, column: impl Into<Option<usize>>) -> Result<Option<Moment>, Problems> {
         let Some((column, text)) = self.filled(column.into()).filter(|(_, text)| *text != "0") else { return Ok(None) };
         let hint = "write `2024-01-31`, or put its format at the top of the mapping: `time_format = \"%d/%m/%Y\"`";
-        self.table.parse_moment(text).map(Some).ok_or_else(|| self.error(column, "an unambiguous date or time", hint))
+        match self.table.parse_moment(text) {
+            Some(Moment::Block(number)) if self.table.columns[column].to_lowercase().contains("date") => {
+                Moment::of_day_number(number)
+            }
+            moment => moment,
+        }
+        .map(Some)
+        .ok_or_else(|| self.error(column, "an unambiguous date or time", hint))
     }
 
     fn filled(&self, column: Option<usize>) -> Option<(usize, &str)> {

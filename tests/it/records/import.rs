@@ -6,7 +6,7 @@ const LONG: &str = "proposal,voter,choice,weight\nroof,Ada,yes,1234.5\nroof,Ben,
 
 #[test]
 fn a_table_is_read_alike_however_it_was_saved() {
-    let german = "\u{FEFF}Minutes 2024;;;\r\n\r\nProposal;Voter;Choice;Weight\r\nroof; Ada ;YES;1.234,5\r\nroof;Ben;No;2\r\n;;;\r\nwall;ada;Abstain;3";
+    let german = "\u{FEFF}Minutes 2024;;;\r\n\r\nProposal;Voter;Choice;Weight\r\nroof; Ada ;YES;1.234,5\r\nROOF;Ben;No;2\r\n;;;\r\nwall;ada;Abstain;3";
     let listed = r#"[{"proposal": "roof", "voter": "Ada", "choice": true, "weight": 1234.5},
         {"proposal": "roof", "voter": "Ben", "choice": false, "weight": "2"}, {"proposal": "wall", "voter": "Ada", "choice": "abstain", "weight": 3}]"#;
     let place = with_files(&[("a.csv", LONG), ("b.csv", german), ("c.json", listed), ("d.tsv", &LONG.replace(',', "\t"))]);
@@ -84,4 +84,11 @@ fn a_cut_off_or_foreign_file_is_refused_with_its_cause_and_nothing_is_written() 
         let message = refusal(&place, "import bad.csv --out r");
         assert!(message.contains(cause) && !place.path("r").exists(), "{text}: {message}");
     }
+}
+
+#[test]
+fn a_number_in_a_column_of_dates_is_a_date() {
+    let place = with_files(&[("v.csv", "proposal,voter,choice,date\nZo\u{EB},a,yes,45365\nZoe\u{308},b,no,20240315\n")]);
+    json(&place, "import v.csv --out r");
+    assert_eq!(rows(&place, "r/ballots.csv"), ["Zo\u{EB},a,yes,,2024-03-14", "Zo\u{EB},b,no,,2024-03-15"]);
 }
