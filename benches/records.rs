@@ -30,15 +30,17 @@ fn write_ballots(path: &Path) -> std::io::Result<()> {
 }
 
 fn main() -> Result<(), Box<dyn std::error::Error>> {
-    let folder = tempfile::tempdir()?;
-    let path = folder.path().join("votes.csv");
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("records");
+    std::fs::create_dir_all(&folder)?;
+    let path = folder.join("votes.csv");
     write_ballots(&path)?;
     let reading = seconds(|| csv::Reader::from_path(&path).map(|reader| reader.into_records().count()));
     let importing = seconds(|| {
         let imported = import(std::slice::from_ref(&path), None).expect("the file is valid");
         assert_eq!(imported.summary.ballots, 1_000_000);
-        leave(&folder.path().join("record"), &imported.files(), false).expect("the record can be written")
+        leave(&folder.join("record"), &imported.files(), true).expect("the record can be written")
     });
+    std::fs::remove_dir_all(&folder)?;
     let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
     let peak = status.lines().find_map(|line| line.strip_prefix("VmHWM:")).unwrap_or("unknown").trim();
     println!(
