@@ -27,7 +27,11 @@ const WITH_PLOTS: [&str; 7] = ["compare", "discover", "merge", "run", "sensitivi
 impl Place {
     /// Its commands write SVG but no PNG: rasterising takes longer than everything else that a small run does.
     pub fn new() -> Place {
-        let place = Place(tempfile::tempdir().expect("a folder can be made"), "svg");
+        Place::within(&std::env::temp_dir())
+    }
+
+    pub fn within(parent: &Path) -> Place {
+        let place = Place(tempfile::tempdir_in(parent).expect("a folder can be made"), "svg");
         let shipped = include_str!("../../scenarios/partnership.toml");
         let short = shipped.replace("\"2 years\"", "\"90 days\"").replace("replicates   = 200", "replicates   = 24");
         assert!(short.contains("90 days") && short.contains("= 24"), "the shipped scenario has other values now");
@@ -45,7 +49,12 @@ impl Place {
     }
 
     fn command(&self, args: &[&str]) -> Command {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_folkmoot"));
+        self.command_of(Path::new(env!("CARGO_BIN_EXE_folkmoot")), args)
+    }
+
+    /// Prepares a command for a copy of the program.
+    pub fn command_of(&self, program: &Path, args: &[&str]) -> Command {
+        let mut command = Command::new(program);
         let (subcommand, options) = args.split_at(args.len().min(1));
         command.args(subcommand);
         if self.1 != "all" && subcommand.iter().any(|name| WITH_PLOTS.contains(name)) && !options.contains(&"--plots") {
@@ -139,6 +148,20 @@ pub fn stderr(output: &Output) -> String {
 pub fn refused(output: &Output, message: &Expect) {
     message.assert_eq(&stderr(output));
     assert_eq!((code(output), stdout(output)), (2, String::new()));
+}
+
+/// Kills a child, and returns whether it died of that. One that has ended by itself must have succeeded.
+#[must_use = "a test of recovery checks nothing unless a kill arrives in time"]
+#[track_caller]
+pub fn kill(mut child: Child) -> bool {
+    child.kill().expect("it is our child");
+    let output = child.wait_with_output().expect("it has ended");
+    #[cfg(unix)]
+    let was_killed = std::os::unix::process::ExitStatusExt::signal(&output.status) == Some(9);
+    #[cfg(not(unix))]
+    let was_killed = !output.status.success() && !stderr(&output).contains("error");
+    assert!(was_killed || output.status.success(), "{}: {}", output.status, stderr(&output));
+    was_killed
 }
 
 pub fn signal(name: &str, child: &Child) {
@@ -369,14 +392,14 @@ fn killed_at_any_moment_it_goes_on_to_the_same_bytes() {
     let whole = place.whole(400);
     let length = whole["runs.csv"].len() as f64;
     let args = ["run", "small.toml", "--replicates", "400", "--resume", "--out", "killed"];
+    let mut n_kills = 0;
     for moment in 0..6 {
         let at = Dice::new(5, moment).uniform(Purpose::Gap, Key::NONE, Key::NONE, 0);
         let mut child = place.spawn(&args);
         place.wait_for_rows(&mut child, "killed", (at * length) as u64);
-        // It may have ended by itself; then there is nothing to kill.
-        let _ = child.kill();
-        child.wait().expect("it has ended");
+        n_kills += u32::from(kill(child));
     }
+    assert!(n_kills > 0, "no kill arrived in time");
     let done = place.folkmoot(&args);
     assert_eq!(code(&done), 0, "{}", stderr(&done));
     assert_same(&place.results("killed"), &whole);
@@ -423,8 +446,7 @@ fn two_processes_never_write_into_one_folder() {
             "#]],
         );
     }
-    first.kill().expect("it is under way");
-    first.wait().expect("it has ended");
+    assert!(kill(first), "it was under way");
     refused(
         &place.folkmoot(&["run", "small.toml"]),
         &expect![[r#"
@@ -486,27 +508,6 @@ fn a_disk_that_is_full_at_the_end_costs_no_run() {
     assert_eq!(place.manifest("full")["runs"]["ok"], 24);
     assert_eq!(code(&place.folkmoot(&["run", "small.toml", "--out", "full", "--resume"])), 0);
     assert_same(&place.results("full"), &whole);
-}
-
-#[cfg(unix)]
-#[test]
-fn a_folder_that_cannot_be_written_is_said_to_be_so() {
-    use std::os::unix::fs::PermissionsExt;
-    let place = Place::new();
-    fs::create_dir(place.path("locked")).expect("a folder can be made");
-    fs::set_permissions(place.path("locked"), fs::Permissions::from_mode(0o555)).expect("it is ours");
-    if fs::write(place.path("locked/proof"), "").is_ok() {
-        // Nothing is forbidden to root.
-        return;
-    }
-    let output = place.folkmoot(&["run", "small.toml", "--out", "locked"]);
-    expect![[r#"
-        error: could not lock: Permission denied (os error 13)
-          --> locked
-        hint: nothing is half-written; once there is room and permission, the same command goes on, with `--resume` where there are rows
-    "#]]
-    .assert_eq(&stderr(&output));
-    assert_eq!(code(&output), 1);
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Parts of a sweep as engines for clusters deal them out.
 
-use crate::cli::{Place, assert_same, code, refused, stderr, stdout};
+use crate::cli::{Place, assert_same, code, kill, refused, stderr, stdout};
 use expect_test::expect;
 use std::fs;
 use std::process::{Command, Output};
@@ -64,8 +64,7 @@ fn a_lost_part_run_again_goes_on_and_a_finished_one_ends_at_once() {
     let args = ["sweep", "what.toml", "--shard", "0/2", "--out", "parts", "--replicates", "400"];
     let mut child = place.spawn(&args);
     place.wait_for_rows(&mut child, "parts/shards/0-of-2", 20_000);
-    child.kill().expect("it is under way");
-    child.wait().expect("it has ended");
+    assert!(kill(child), "it was under way");
     let again = place.folkmoot(&args);
     assert_eq!(code(&again), 0, "{}", stderr(&again));
     assert!(place.manifest("parts/shards/0-of-2")["parts"][1]["from"].as_u64() > Some(0));

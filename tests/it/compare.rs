@@ -51,6 +51,7 @@ fn a_rule_set_does_not_differ_from_itself() {
     let ids: Vec<&str> = folkmoot::metrics::all().map(|metric| metric.id).collect();
     let verdict = compared(&same, &ids, 6);
     let pair = &verdict.pairs[0];
+    assert!(2 * pair.contrasts.iter().filter(|contrast| contrast.paired.is_some()).count() > pair.contrasts.len());
     for contrast in &pair.contrasts {
         let metric = &verdict.standings[contrast.metric].metric;
         let id = &metric.id;
@@ -353,9 +354,7 @@ fn a_comparison_that_is_interrupted_or_killed_goes_on_to_the_same_words() {
         said.starts_with("interrupted after ") && said.contains(&format!(" of 400 runs of each, which are kept in {other}\n"))
     );
     assert!(said.ends_with("hint: to continue, repeat the command with `--resume`\n"), "{said}");
-    let mut child = begun(&other, &["--resume"]);
-    child.kill().expect("it is under way");
-    child.wait().expect("it has ended");
+    assert!(crate::cli::kill(begun(&other, &["--resume"])), "it was under way");
     let unasked = folkmoot(&[&args[..], &[&other]].concat());
     assert_eq!(
         String::from_utf8_lossy(&unasked.stderr),

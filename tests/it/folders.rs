@@ -269,31 +269,28 @@ fn a_spoilt_folder_is_told_or_refused_and_never_read_in_silence() {
     }
 }
 
+/// Checks that the commands that read the sweep in `swept` answer, and say that they wrote nothing.
 #[cfg(unix)]
-#[test]
-fn what_may_not_be_written_into_still_answers() {
-    use std::os::unix::fs::PermissionsExt;
-    let place = swept();
-    let closed = |mode| fs::set_permissions(place.path("swept"), fs::Permissions::from_mode(mode)).expect("it is ours");
-    closed(0o555);
-    if fs::write(place.path("swept/proof"), "").is_ok() {
-        // Nothing is forbidden to root, but links are followed by nobody.
-        closed(0o755);
-        fs::remove_file(place.path("swept/proof")).expect("it is there");
-        std::os::unix::fs::symlink("../small.toml", place.path("swept/.lock")).expect("a link can be made");
-    }
+pub fn assert_answers_without_writing(folkmoot: impl Fn(&[&str]) -> Output) {
     for args in [
         &["summarize", "swept"][..],
         &["plot", "swept", "--kind", "intervals"],
         &["discover", "swept", "--where", "decisions_per_month > 4"],
     ] {
-        let done = works(&place, args);
-        assert!(stdout(&done).len() > 40, "{args:?}: {}", stdout(&done));
+        let done = folkmoot(args);
         let said = stderr(&done);
+        assert!(code(&done) == 0 && stdout(&done).len() > 40, "{args:?}: {}{said}", stdout(&done));
         assert!(said.contains("no tables or plots were written into swept (") && said.contains("`cp -r swept COPY`"), "{said}");
         assert_eq!(said.lines().count(), 1, "{said}");
     }
-    closed(0o755);
+}
+
+#[cfg(unix)]
+#[test]
+fn a_folder_whose_lock_is_a_link_still_answers() {
+    let place = swept();
+    std::os::unix::fs::symlink("../small.toml", place.path("swept/.lock")).expect("a link can be made");
+    assert_answers_without_writing(|args| place.folkmoot(args));
 }
 
 #[test]

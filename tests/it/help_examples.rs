@@ -27,11 +27,17 @@ const SLOW: [&str; 14] = [
     "verify",
 ];
 
-/// Runs a shell command in a folder, with the program under test first on the path.
-#[expect(clippy::disallowed_methods, reason = "the gate chooses the program, and the shell finds it on the path")]
-pub fn shell(line: &str, folder: &Path) -> Output {
+/// Returns the absolute path of the program under test.
+#[expect(clippy::disallowed_methods, reason = "the gate chooses the program")]
+pub fn program() -> PathBuf {
     let program = std::env::var_os("FOLKMOOT_PROGRAM").map_or(env!("CARGO_BIN_EXE_folkmoot").into(), PathBuf::from);
-    let program = program.canonicalize().expect("the program exists");
+    program.canonicalize().expect("the program exists")
+}
+
+/// Runs a shell command in a folder, with the program under test first on the path.
+#[expect(clippy::disallowed_methods, reason = "the shell finds the program on the path")]
+pub fn shell(line: &str, folder: &Path) -> Output {
+    let program = program();
     assert!(program.ends_with("folkmoot"), "{} is not called folkmoot", program.display());
     let path = format!("{}:{}", program.with_file_name("").display(), std::env::var("PATH").unwrap_or_default());
     let mut command = Command::new("sh");

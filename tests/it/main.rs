@@ -30,6 +30,8 @@ mod determinism;
 mod dice;
 mod discover;
 mod discovery_oracle;
+#[cfg(target_os = "linux")]
+mod disks;
 mod drafting;
 mod edit;
 mod ending;
@@ -57,6 +59,8 @@ mod parquet;
 mod participation;
 mod patterns;
 mod people;
+#[cfg(unix)]
+mod permissions;
 mod plot;
 #[cfg(feature = "plots")]
 mod plot_pages;

@@ -692,14 +692,17 @@ fn said(panic: &(dyn std::any::Any + Send)) -> String {
 #[ignore = "slow: `.ci/run full` runs it"]
 fn random_valid_scenarios_are_reviewed_with_a_place_and_a_mend() {
     let file = tempfile::NamedTempFile::new().expect("a file can be made");
+    let mut n_warnings = 0;
     for number in 0..40 {
         std::fs::write(&file, scenario(number)).expect("the file can be written");
         let (_, warnings, _) = Scenario::review(file.path(), &[]).unwrap_or_else(|wrong| panic!("scenario {number}: {wrong}"));
         for warning in warnings.iter().filter(|warning| warning.flaw.is_some()) {
             println!("scenario {number}: {}", warning.message);
             assert!(warning.span.is_some() && warning.hint.as_ref().is_some_and(|hint| !hint.is_empty()));
+            n_warnings += 1;
         }
     }
+    assert!(n_warnings > 0);
 }
 
 #[test]

@@ -27,6 +27,7 @@ fn events(scenario: &Scenario) -> Vec<Event> {
 
 #[test]
 fn every_way_that_a_proposal_takes_is_an_arrow() {
+    let mut n_ways = 0;
     for (_, scenario) in shipped() {
         let (charts, mut sim, mut last) = (flowcharts(&scenario), Simulation::new(&scenario, 0), BTreeMap::new());
         while sim.step() {
@@ -55,9 +56,11 @@ fn every_way_that_a_proposal_takes_is_an_arrow() {
                 let is_drawn =
                     stations[from].arrows.iter().any(|arrow| arrow.to == to && arrow.passes == (ending == Ending::Pass));
                 assert!(is_drawn, "{}: {ending:?} from {from} to {to:?}", scenario.name);
+                n_ways += 1;
             }
         }
     }
+    assert!(n_ways > 1_000, "{n_ways}");
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Any row of a result folder can be made again, here or elsewhere, and a folder that somebody changed is found out.
 
-use crate::cli::{Place, code, refused, stderr, stdout};
+use crate::cli::{Place, code, kill, refused, stderr, stdout};
 use expect_test::expect;
 use serde_json::Value;
 use std::fs;
@@ -206,8 +206,7 @@ fn an_unfinished_folder_is_checked_as_far_as_it_is() {
     let place = swept();
     let mut child = place.spawn(&["sweep", "what.toml", "--replicates", "1000000", "--out", "stopped"]);
     place.wait_for_rows(&mut child, "stopped", 20_000);
-    child.kill().expect("it is under way");
-    child.wait().expect("it has ended");
+    assert!(kill(child), "it was under way");
     let done = place.folkmoot(&["verify", "stopped", "--sample", "5"]);
     assert!(stdout(&done).contains("files    incomplete: only rows can be checked\nrows     5 of "), "{}", stdout(&done));
     assert!(stdout(&done).ends_with(": the same bytes\n") && code(&done) == 0, "{}", stdout(&done));

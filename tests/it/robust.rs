@@ -1,17 +1,16 @@
-//! What a machine may do to a sweep: fill its disk, forbid writing, start it twice, stop it anywhere. No whole row is lost, nothing
-//! is half-written, and it ends with the same bytes.
+//! What a machine may do to a sweep: fill its disk, start it twice, stop it anywhere. No whole row is lost, nothing is
+//! half-written, and it ends with the same bytes.
 
-use crate::cli::{Place, assert_same, code, refused, stderr};
+use crate::cli::{Place, assert_same, code, kill, refused, stderr};
 use expect_test::expect;
 use std::collections::BTreeMap;
 use std::fs;
-use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
 const WINDOW: &str = "decisions.operational.route.review.optimistic.window";
 const SEATS: &str = "decisions.operational.route.review.optimistic.objections.seats";
 
-fn place() -> Place {
+pub fn place() -> Place {
     let place = Place::new();
     write(&place, 40, &format!("\"{WINDOW}\" = [\"24 hours\", \"7 days\"]\n"));
     place
@@ -23,34 +22,10 @@ fn write(place: &Place, replicates: u64, levers: &str) {
     fs::write(place.path("what.toml"), text).expect("the file can be written");
 }
 
-fn swept(place: &Place, out: &str) -> BTreeMap<String, Vec<u8>> {
+pub fn swept(place: &Place, out: &str) -> BTreeMap<String, Vec<u8>> {
     let done = place.folkmoot(&["sweep", "what.toml", "--out", out, "--resume"]);
     assert_eq!(code(&done), 0, "{}", stderr(&done));
     place.results(out)
-}
-
-/// A small file system in memory, where this process may make one.
-struct Disk(PathBuf);
-
-impl Disk {
-    fn new(path: PathBuf, size: &str) -> Option<Disk> {
-        fs::create_dir_all(&path).expect("a folder can be made");
-        mount(&["-t", "tmpfs", "-o", &format!("size={size}"), "tmpfs"], &path).then_some(Disk(path))
-    }
-
-    fn again(&self, options: &str) {
-        assert!(mount(&["-o", &format!("remount,{options}")], &self.0), "what was mounted can be mounted again");
-    }
-}
-
-impl Drop for Disk {
-    fn drop(&mut self) {
-        let _ = Command::new("umount").arg(&self.0).output();
-    }
-}
-
-fn mount(args: &[&str], path: &Path) -> bool {
-    Command::new("mount").args(args).arg(path).output().is_ok_and(|output| output.status.success())
 }
 
 fn left_over(place: &Place, folder: &str) -> Vec<String> {
@@ -83,57 +58,6 @@ fn a_full_disk_costs_a_sweep_no_whole_row() {
         assert_eq!(left_over(&place, "full"), Vec::<String>::new());
     }
     assert_same(&swept(&place, "full"), &whole);
-}
-
-#[test]
-fn a_disk_that_is_full_and_then_larger_gives_the_same_bytes() {
-    let place = place();
-    let whole = swept(&place, "whole");
-    let Some(disk) = Disk::new(place.path("disk"), "96k") else { return };
-    let output = place.folkmoot(&["sweep", "what.toml", "--out", "disk/full"]);
-    assert_eq!(code(&output), 1, "{}", stderr(&output));
-    assert!(stderr(&output).contains("No space left on device"), "{}", stderr(&output));
-    let rows = place.results("disk/full").remove("runs.csv").unwrap_or_default();
-    assert!(whole["runs.csv"].starts_with(&rows) && rows.ends_with(b"\n"), "{} bytes of rows", rows.len());
-    disk.again("size=50m");
-    assert_same(&swept(&place, "disk/full"), &whole);
-}
-
-#[test]
-fn a_disk_that_may_not_be_written_is_said_to_be_so() {
-    let place = place();
-    let Some(disk) = Disk::new(place.path("disk"), "1m") else { return };
-    disk.again("ro");
-    let output = place.folkmoot(&["sweep", "what.toml", "--out", "disk/out"]);
-    assert_eq!(code(&output), 1);
-    expect![[r#"
-        error: could not make the folder: Read-only file system (os error 30)
-          --> disk/out
-        hint: no file is half-written; check disk space and permissions, then repeat the command, with `--resume` if it wrote rows
-    "#]]
-    .assert_eq(&stderr(&output));
-    disk.again("rw");
-    let whole = swept(&place, "disk/out");
-    disk.again("ro");
-    // What is only read may be read-only: checking, making a run again.
-    assert_eq!(code(&place.folkmoot(&["verify", "disk/out"])), 0);
-    let row = String::from_utf8_lossy(&whole["runs.csv"]).lines().nth(1).map(|row| row[..16].to_owned()).expect("a row");
-    assert_eq!(code(&place.folkmoot(&["replay", &row, "disk/out"])), 0);
-}
-
-#[cfg(unix)]
-#[test]
-fn a_folder_that_may_not_be_written_is_said_to_be_so() {
-    use std::os::unix::fs::PermissionsExt;
-    let place = place();
-    fs::create_dir(place.path("locked")).expect("a folder can be made");
-    fs::set_permissions(place.path("locked"), fs::Permissions::from_mode(0o555)).expect("it is ours");
-    if fs::write(place.path("locked/proof"), "").is_ok() {
-        // Nothing is forbidden to root.
-        return;
-    }
-    let output = place.folkmoot(&["sweep", "what.toml", "--out", "locked"]);
-    assert!(code(&output) == 1 && stderr(&output).starts_with("error: could not lock: Permission denied"), "{}", stderr(&output));
 }
 
 #[test]
@@ -176,8 +100,7 @@ fn two_processes_share_a_sweep_only_by_parts() {
             "#]],
         );
     }
-    first.kill().expect("it is under way");
-    first.wait().expect("it has ended");
+    assert!(kill(first), "it was under way");
     let part = |number: &str| place.spawn(&["sweep", "what.toml", "--out", "parts", "--shard", number]);
     let both = [part("0/2"), part("1/2")].map(|child| child.wait_with_output().expect("it ends"));
     assert!(both.iter().all(|output| code(output) == 0), "{}{}", stderr(&both[0]), stderr(&both[1]));
@@ -192,20 +115,20 @@ fn an_unfinished_sweep_is_given_more_values_without_losing_a_row() {
     write(&place, 400, &format!("\"{WINDOW}\" = [\"24 hours\", \"7 days\"]\n\"{SEATS}\" = [1]\n"));
     let mut child = place.spawn(&["sweep", "what.toml", "--out", "grown"]);
     place.wait_for_rows(&mut child, "grown", 60_000);
-    child.kill().expect("it is under way");
-    child.wait().expect("it has ended");
+    assert!(kill(child), "it was under way");
     let before = fs::read_to_string(place.path("grown/runs.csv")).expect("there are rows");
     let whole_rows: Vec<&str> = before.split_inclusive('\n').filter(|row| row.ends_with('\n')).collect();
     assert!(whole_rows.len() > 20 && whole_rows.len() < 800, "{} rows", whole_rows.len());
     write(&place, 420, &format!("\"{WINDOW}\" = [\"24 hours\", \"72 hours\", \"7 days\"]\n\"{SEATS}\" = [1, 3]\n"));
+    let mut n_kills = 0;
     // At any moment of being extended: before the rows are copied, after it, and among the new ones.
     for bytes in [0, 1, 20_000, 90_000] {
         let mut child = place.spawn(&["sweep", "what.toml", "--out", "grown", "--resume"]);
         place.wait_for(&mut child, || bytes == 0 || place.path("grown/runs.earlier").is_file());
         place.wait_for_rows(&mut child, "grown", bytes);
-        let _ = child.kill();
-        child.wait().expect("it has ended");
+        n_kills += u32::from(kill(child));
     }
+    assert!(n_kills > 0, "no kill arrived in time");
     // And then once more.
     write(&place, 430, &format!("\"{WINDOW}\" = [\"24 hours\", \"72 hours\", \"7 days\"]\n\"{SEATS}\" = [1, 2, 3]\n"));
     let grown = swept(&place, "grown");
@@ -220,8 +143,7 @@ fn an_unfinished_sweep_is_not_built_upon_by_another() {
     write(&place, 100_000, &format!("\"{WINDOW}\" = [\"24 hours\", \"7 days\"]\n"));
     let mut child = place.spawn(&["sweep", "what.toml", "--out", "begun"]);
     place.wait_for_rows(&mut child, "begun", 10_000);
-    child.kill().expect("it is under way");
-    child.wait().expect("it has ended");
+    assert!(kill(child), "it was under way");
     let rows = fs::read(place.path("begun/runs.csv")).expect("there are rows");
     write(&place, 100_000, &format!("\"{WINDOW}\" = [\"24 hours\", \"3 days\"]\n"));
     refused(
@@ -246,12 +168,13 @@ fn a_merge_that_is_killed_is_made_again() {
     for number in ["0/3", "1/3", "2/3"] {
         assert_eq!(code(&place.folkmoot(&["sweep", "what.toml", "--out", "parts", "--shard", number])), 0);
     }
+    let mut n_kills = 0;
     for share in [0.01, 0.5, 0.9] {
         let mut child = place.spawn(&["merge", "parts", "--out", "merged", "--resume"]);
         place.wait_for_rows(&mut child, "merged", (share * whole["runs.csv"].len() as f64) as u64);
-        let _ = child.kill();
-        child.wait().expect("it has ended");
+        n_kills += u32::from(kill(child));
     }
+    assert!(n_kills > 0, "no kill arrived in time");
     assert_eq!(code(&place.folkmoot(&["merge", "parts", "--out", "merged", "--resume"])), 0);
     assert_same(&place.results("merged"), &whole);
 }

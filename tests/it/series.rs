@@ -1,7 +1,7 @@
 //! How metrics go over time in a sweep: only where it is asked for, the same as at a point alone, and the same bytes whatever happens
 //! on the way.
 
-use crate::cli::{Place, assert_same, code, refused, stderr};
+use crate::cli::{Place, assert_same, code, kill, refused, stderr};
 use expect_test::{Expect, expect};
 use std::collections::BTreeMap;
 use std::fs;
@@ -84,13 +84,13 @@ fn a_sweep_that_is_killed_or_given_more_ends_with_the_same_series() {
     let place = place();
     let more = ["--replicates", "150", "--resume"];
     let whole = swept(&place, "whole", &more);
+    let mut n_kills = 0;
     for share in [0.2, 0.7] {
         let mut child = place.spawn(&[&["sweep", "when.toml", "--out", "killed"], &more[..]].concat());
         place.wait_for_rows(&mut child, "killed", (share * whole["runs.csv"].len() as f64) as u64);
-        // It may have ended by itself; then there is nothing to kill.
-        let _ = child.kill();
-        child.wait().expect("it has ended");
+        n_kills += u32::from(kill(child));
     }
+    assert!(n_kills > 0, "no kill arrived in time");
     assert_same(&swept(&place, "killed", &more), &whole);
     swept(&place, "grown", &[]);
     assert_same(&swept(&place, "grown", &more), &whole);

@@ -1,7 +1,7 @@
 //! Sweeps as people and programs meet them: the same bytes whatever happens on the way, and every wrong request refused before
 //! anything runs.
 
-use crate::cli::{Place, assert_same, code, refused, signal, stderr, stdout};
+use crate::cli::{Place, assert_same, code, kill, refused, signal, stderr, stdout};
 use expect_test::{Expect, expect};
 use folkmoot::dice::{Dice, Key, Purpose};
 use serde_json::Value;
@@ -106,7 +106,7 @@ fn threads_change_no_byte_of_a_sweep() {
 /// Moments at which a sweep is killed: a few, or as many as the environment says.
 #[expect(clippy::disallowed_methods, reason = "how much is tested, not what comes out")]
 fn moments() -> u64 {
-    std::env::var("FOLKMOOT_RANDOM_KILLS").ok().and_then(|n| n.parse().ok()).unwrap_or(6)
+    std::env::var("FOLKMOOT_RANDOM_KILLS").map_or(6, |n| n.parse().expect("`FOLKMOOT_RANDOM_KILLS` is a number"))
 }
 
 #[test]
@@ -115,14 +115,14 @@ fn a_sweep_killed_at_any_moment_goes_on_to_the_same_bytes() {
     let more = ["--replicates", "150"];
     let whole = swept(&place, "whole", &more);
     let length = whole["runs.csv"].len() as f64;
+    let mut n_kills = 0;
     for moment in 0..moments() {
         let at = Dice::new(6, moment).uniform(Purpose::Gap, Key::NONE, Key::NONE, 0);
         let mut child = place.spawn(&["sweep", "what.toml", "--replicates", "150", "--resume", "--out", "killed"]);
         place.wait_for_rows(&mut child, "killed", (at * length) as u64);
-        // It may have ended by itself; then there is nothing to kill.
-        let _ = child.kill();
-        child.wait().expect("it has ended");
+        n_kills += u32::from(kill(child));
     }
+    assert!(n_kills > 0, "no kill arrived in time");
     assert_same(&swept(&place, "killed", &["--replicates", "150", "--resume"]), &whole);
 }
 
@@ -143,12 +143,12 @@ fn many_rows_killed_at_any_moment_are_taken_up_block_by_block() {
     let whole = swept(&place, "whole", &[]);
     let length = whole["runs.csv"].len() as f64;
     let mut blocks = 0;
+    let mut n_kills = 0;
     for moment in 0..moments() {
         let at = Dice::new(8, moment).uniform(Purpose::Gap, Key::NONE, Key::NONE, 0);
         let mut child = place.spawn(&["sweep", "what.toml", "--resume", "--out", "killed"]);
         place.wait_for_rows(&mut child, "killed", (at * length) as u64);
-        let _ = child.kill();
-        child.wait().expect("it has ended");
+        n_kills += u32::from(kill(child));
         // A block that was torn, rows of a block that the table lost: both are made again.
         let file = place.path("killed/runs.blocks");
         let written = fs::metadata(&file).map_or(0, |meta| meta.len());
@@ -160,6 +160,7 @@ fn many_rows_killed_at_any_moment_are_taken_up_block_by_block() {
             file.set_len((length as f64 * 0.8) as u64).expect("it can be cut");
         }
     }
+    assert!(n_kills > 0, "no kill arrived in time");
     // More than the head of the file: a block holds a thousand rows and more, whatever is the same in all of them.
     assert!(blocks > 4_096, "rows fill blocks, or nothing is tested: {blocks} bytes");
     assert_same(&swept(&place, "killed", &["--resume"]), &whole);
@@ -271,12 +272,13 @@ fn an_extension_that_is_killed_loses_no_row() {
     let levers = format!("\"{WINDOW}\" = [\"24 hours\", \"72 hours\", \"7 days\"]\n\"{SEATS}\" = [1, 3]\n");
     write(&place, "replicates = 60", &levers);
     let whole = swept(&place, "wider", &[]);
+    let mut n_kills = 0;
     for share in [0.1, 0.5, 0.8] {
         let mut child = place.spawn(&["sweep", "what.toml", "--resume", "--out", "grown"]);
         place.wait_for_rows(&mut child, "grown", (share * whole["runs.csv"].len() as f64) as u64);
-        let _ = child.kill();
-        child.wait().expect("it has ended");
+        n_kills += u32::from(kill(child));
     }
+    assert!(n_kills > 0, "no kill arrived in time");
     assert_same(&swept(&place, "grown", &["--resume"]), &whole);
 }
 
@@ -413,11 +415,13 @@ fn a_target_decides_how_often_a_point_is_run() {
     let count = |window: &str| runs.iter().filter(|row| row.contains(window)).count();
     let (short, long) = (count(",24 hours,"), count(",14 days,"));
     assert!((short - 4) % 3 == 0 && short + long < 80 && short >= 7 && short != long, "{short} and {long}");
-    let mut child = place.spawn(&["sweep", "what.toml", "--resume", "--out", "killed"]);
-    place.wait_for_rows(&mut child, "killed", whole["runs.csv"].len() as u64 / 2);
-    let _ = child.kill();
-    child.wait().expect("it has ended");
-    assert_same(&swept(&place, "killed", &["--resume"]), &whole);
+    // So short a sweep can end before the signal arrives.
+    let killed = (0..20).map(|attempt| format!("killed-{attempt}")).find(|out| {
+        let mut child = place.spawn(&["sweep", "what.toml", "--resume", "--out", out]);
+        place.wait_for_rows(&mut child, out, whole["runs.csv"].len() as u64 / 2);
+        kill(child)
+    });
+    assert_same(&swept(&place, &killed.expect("a kill arrives in time"), &["--resume"]), &whole);
 }
 
 #[test]

@@ -335,7 +335,7 @@ fn a_lapse_leads_where_the_route_says() {
 fn any_scenario_has_shares_that_add_up_and_coalitions_that_need_every_member() {
     for number in 0..300 {
         println!("scenario {number}");
-        let Ok(scenario) = Scenario::parse("random", &random::scenario(number)) else { continue };
+        let scenario = Scenario::parse("random", &random::scenario(number)).unwrap_or_else(|problems| panic!("{problems}"));
         for procedure in procedures(&scenario) {
             assert!(sentences(&scenario, &procedure).ends_with('.'));
             assert!(procedure.by_election.iter().all(|control| told(&scenario, control).ends_with('.')));

@@ -176,6 +176,7 @@ def main():
         walks(folder)
         blocks(folder)
         one_at_a_time(folder, *points(folder))
+    assert checks > 0
     print(f"{checks} numbers agree")
 
 

@@ -10,4 +10,4 @@ levers = columns.query("file == 'runs.csv' and role == 'lever'")["column"].tolis
 own = runs.groupby(levers, sort=False)[metric].mean()
 told = pd.read_csv(f"{folder}/settings.csv").query("metric == @metric").set_index(levers)["mean"]
 print(pd.DataFrame({"own": own, "told": told}))
-assert len(own) == len(told) and (own - told).abs().max() < 1e-9, "the tables disagree"
+assert len(own) == len(told) > 0 and ((own - told).abs() < 1e-9).all(), "the tables disagree"

@@ -11,4 +11,4 @@ own = runs.group_by(levers, maintain_order=True).agg(pl.col(metric).mean().alias
 told = pl.read_csv(f"{folder}/settings.csv", infer_schema_length=None).filter(pl.col("metric") == metric)
 both = own.join(told, on=levers).select(*levers, "own", "mean")
 print(both)
-assert both.height == own.height and (both["own"] - both["mean"]).abs().max() < 1e-9, "the tables disagree"
+assert both.height == own.height > 0 and (both["own"] - both["mean"]).abs().fill_null(1).max() < 1e-9, "the tables disagree"

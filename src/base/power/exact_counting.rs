@@ -79,8 +79,9 @@ mod tests {
             heads in 0_usize..6,
             alone in prop::option::of(3_usize..9),
         ) {
-            for game in [Game::weighted(&weights, quota), Game::double_majority(&weights, heads, quota, alone)] {
-                let Ok(game) = game else { continue };
+            let games = [Game::weighted(&weights, quota), Game::double_majority(&weights, heads, quota, alone)];
+            prop_assume!(games.iter().any(Result::is_ok));
+            for game in games.into_iter().flatten() {
                 let small = Reduction::from_game(&game);
                 for by_size in [true, !small.has_constant_quota()] {
                     let by_table = dynamic_programming::build_count_table(&small, by_size).expect("small numbers fit");

@@ -244,9 +244,10 @@ mod tests {
                 Game::double_majority(&weights, heads, quotas[0].into(), None).map(Form::Weights),
                 Tiered::new(&players, &[tier]).map(Form::Groups),
             ];
-            for form in forms.into_iter().flatten() {
-                let body = Body { form, acts: Acts::Stop, drawn_from: None };
-                let Some([banzhaf, shapley]) = body.quick_indices() else { continue };
+            let bodies = forms.into_iter().flatten().map(|form| Body { form, acts: Acts::Stop, drawn_from: None });
+            let quick = Vec::from_iter(bodies.filter_map(|body| Some((body.quick_indices()?, body))));
+            prop_assume!(!quick.is_empty());
+            for ([banzhaf, shapley], body) in quick {
                 let power = power(body.form, body.acts);
                 prop_assert_eq!((power.banzhaf.method, power.shapley.method), (Method::Exact, Method::Exact));
                 let whole = power.banzhaf.normalised.expect("somebody turns something");

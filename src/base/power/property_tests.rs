@@ -77,7 +77,8 @@ proptest! {
 
     #[test]
     fn concentration_stays_within_its_bounds(held in prop::collection::vec(0_u64..1_000, 1..30)) {
-        let Some(found) = Concentration::of(held.as_slice()) else { return Ok(()) };
+        prop_assume!(held.iter().any(|amount| *amount > 0));
+        let found = Concentration::of(held.as_slice()).expect("somebody holds something");
         let n = held.len() as f64;
         prop_assert!(found.gini >= 0.0 && found.gini <= (n - 1.0) / n + 1e-12);
         prop_assert!(found.hhi >= 1.0 / n - 1e-12 && found.hhi <= 1.0 + 1e-12);

@@ -234,13 +234,14 @@ mod tests {
     }
 
     proptest! {
+        #![proptest_config(ProptestConfig { max_global_rejects: 10_000, ..ProptestConfig::default() })]
         #[test]
         fn the_fewest_are_the_fewest_of_all_coalitions(
             players in prop::collection::vec((0_usize..3, 0_u64..6), 1..9),
             tiers in prop::collection::vec((1_usize..4, prop::array::uniform3(0_u64..8)), 1..3),
         ) {
             let tiers: Vec<Tier> = tiers.iter().map(|(count, quotas)| tier(*count, quotas)).collect();
-            let Ok(game) = Tiered::new(&players, &tiers) else { return Ok(()) };
+            let game = Tiered::new(&players, &tiers).map_err(|_| TestCaseError::reject("no game"))?;
             let all = || 0..1_u32 << players.len();
             let wins = |coalition: &u32| game.wins(|player| coalition >> player & 1 == 1);
             let fewest = all().filter(wins).map(u32::count_ones).min();

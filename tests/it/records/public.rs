@@ -1,5 +1,5 @@
 //! The public records, against facts that were computed without Folkmoot. `FOLKMOOT_RECORDS` names their folder, which has one
-//! folder for each, with its `expected.json`. Without it these tests check nothing, so they are ignored by default.
+//! folder for each, with its `expected.json`. These tests fail without it, so they are ignored by default.
 
 use super::{json, passing_only_under, rows};
 use crate::cli::Place;
@@ -8,8 +8,9 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 #[expect(clippy::disallowed_methods, reason = "the records are not part of the project")]
-fn folder() -> Option<PathBuf> {
-    std::env::var_os("FOLKMOOT_RECORDS").map(|path| Path::new(&path).canonicalize().expect("FOLKMOOT_RECORDS is a folder"))
+fn folder() -> PathBuf {
+    let path = std::env::var_os("FOLKMOOT_RECORDS").expect("FOLKMOOT_RECORDS names the folder of the public records");
+    Path::new(&path).canonicalize().expect("FOLKMOOT_RECORDS is a folder")
 }
 
 /// Imports a record as `r`, checks its counts, and returns the summary and the expected facts.
@@ -65,9 +66,9 @@ fn recount(place: &Place, rule: &str, option: &str) -> Value {
 }
 
 #[test]
-#[ignore = "needs FOLKMOOT_RECORDS"]
+#[ignore = "needs FOLKMOOT_RECORDS: `.ci/run full` runs it where it has the data"]
 fn the_public_records_of_decisions_agree_with_their_expected_facts() {
-    let Some(folder) = folder() else { return };
+    let folder = folder();
     let roots = "threshold.counts = 'for'\ncurve = 'square_root'\nquorum_on = 'recorded'";
     for (name, replays) in [
         ("aave", &["quorum.for_weight = 400_000\nmajority.margin = 80_000"][..]),
@@ -82,6 +83,7 @@ fn the_public_records_of_decisions_agree_with_their_expected_facts() {
         let extra = if name == "aave" { BTreeSet::from(["6"]) } else { BTreeSet::new() };
         let differing = &ids(&expected["ballots_differ_from_forVotes"]) | &ids(&expected["ballots_differ_from_totals"]);
         assert_eq!(ids(&summary["discrepancies"]), &differing - &extra, "{name}");
+        assert!(list(&expected["replays"]).len() >= replays.len(), "{name}: a rule has no expected facts");
         for (rule, replay) in replays.iter().zip(list(&expected["replays"])) {
             let recount = recount(&place, rule, if name == "dxdao" { " --incomplete" } else { "" });
             let decisions =
@@ -105,9 +107,9 @@ fn the_public_records_of_decisions_agree_with_their_expected_facts() {
 }
 
 #[test]
-#[ignore = "needs FOLKMOOT_RECORDS"]
+#[ignore = "needs FOLKMOOT_RECORDS: `.ci/run full` runs it where it has the data"]
 fn the_public_records_of_polls_agree_with_their_expected_facts() {
-    let Some(folder) = folder() else { return };
+    let folder = folder();
     for name in ["snapshot-reports", "snapshot-spaces"] {
         let (place, _, expected) = import(&folder, name);
         // The expected scores are first preferences, and shares before any square root.
@@ -115,7 +117,10 @@ fn the_public_records_of_polls_agree_with_their_expected_facts() {
         let proposals = std::fs::read_to_string(place.path("r/proposals.csv")).unwrap();
         std::fs::write(place.path("r/proposals.csv"), proposals.replace(",quadratic,", ",weighted,")).unwrap();
         let recount = recount(&place, "ranked = 'first_preference'\nweight = 'per_seat'", "");
-        for (id, facts) in expected["by_proposal"].as_object().unwrap().iter().filter(|(_, facts)| facts["state"] != "active") {
+        let closed =
+            Vec::from_iter(expected["by_proposal"].as_object().unwrap().iter().filter(|(_, it)| it["state"] != "active"));
+        assert!(!closed.is_empty(), "{name}");
+        for (id, facts) in closed {
             let poll = list(&recount["polls"]).iter().find(|poll| poll["proposal"] == *id).unwrap();
             assert_eq!(poll["ballots"], facts["votes_stated"], "{id}");
             assert!(facts["leader_changes_by_heads"].is_null() || facts["leader_changes_by_heads"] == poll["is_changed"], "{id}");
@@ -130,9 +135,9 @@ fn the_public_records_of_polls_agree_with_their_expected_facts() {
 }
 
 #[test]
-#[ignore = "needs FOLKMOOT_RECORDS"]
+#[ignore = "needs FOLKMOOT_RECORDS: `.ci/run full` runs it where it has the data"]
 fn the_backtests_of_the_public_records_do_about_as_well_as_resampling() {
-    let Some(folder) = folder() else { return };
+    let folder = folder();
     let backtests = ["aave", "decentraland", "dxdao"].map(|name| json(&import(&folder, name).0, "backtest r"));
     let all = |path: &str| Vec::from_iter(backtests.iter().filter_map(|backtest| backtest.pointer(path)?.as_f64()));
     let mean = |values: Vec<f64>| values.iter().sum::<f64>() / values.len() as f64;

@@ -165,6 +165,7 @@ fn what_does_nothing_stays_below_the_floor_and_what_does_much_does_not() {
         let above = |input| found(&estimates, measure, input).value.abs() > found(&estimates, floor, input).value;
         assert!(above(0) && above(1) && !above(2), "{estimates:?}");
     }
+    assert!(estimates.iter().any(|estimate| estimate.interval.is_some()));
     for estimate in &estimates {
         let Some((low, high)) = estimate.interval else { continue };
         assert!(low < estimate.value && estimate.value < high && high - low < 0.3, "{estimate:?}");
