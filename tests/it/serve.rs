@@ -119,6 +119,30 @@ fn a_request_from_elsewhere_or_of_too_great_a_size_changes_nothing() {
 }
 
 #[test]
+fn every_released_route_is_still_served() {
+    let server = Server::start();
+    // The stream of events never ends, so only the status line is read.
+    let status_of = |route: &str| {
+        let mut line = String::new();
+        BufReader::new(server.connect(&(server.head(route, 2) + "{}"))).read_line(&mut line).expect("the server answers");
+        status(&line)
+    };
+    let lines = include_str!("compatibility/routes-4d92d106.txt").lines().filter(|line| !line.starts_with('#'));
+    let routes = Vec::from_iter(lines.filter_map(|line| line.split("  ").next()));
+    assert_eq!(routes.len(), 17);
+    for route in routes {
+        // An empty body is malformed for some routes, and lacks the code of a session.
+        let expected: &[u16] = match route {
+            "POST /api/session" => &[403],
+            _ if route.starts_with("GET") => &[200],
+            _ => &[200, 400],
+        };
+        assert!(expected.contains(&status_of(route)), "{route}");
+    }
+    assert_eq!(["POST /api/unknown", "GET /api/unknown", "GET /unknown"].map(status_of), [404, 405, 404]);
+}
+
+#[test]
 fn only_embedded_files_are_served_and_all_under_the_policy() {
     let server = Server::start();
     for (path, expected) in [("/", 200), ("/main.js", 200), ("/small.toml", 404), ("/../members.csv", 404)] {

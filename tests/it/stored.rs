@@ -7,14 +7,16 @@ use folkmoot::experiment::sweep::{SweepRequest, sweep};
 use folkmoot::plan::{Instead, Plan};
 use folkmoot::runs::{MODEL_VERSION, sha256};
 use serde_json::Value;
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-/// Each release, and the version of its model if it had one.
-const RELEASES: [(&str, Option<&str>); 2] = [("1af6806", None), ("867b4b4", Some("0.1.0"))];
+/// Each release, the version of its model if it had one, and the runs in its interrupted sweep.
+const RELEASES: [(&str, Option<&str>, u32); 3] =
+    [("1af6806", None, 3), ("867b4b4", Some("0.1.0"), 3), ("4d92d106", Some("0.3.0"), 2)];
 
-fn copy(from: &Path, to: &Path) {
+pub fn copy(from: &Path, to: &Path) {
     fs::create_dir_all(to).expect("a folder can be made");
     for entry in fs::read_dir(from).expect("the fixture is there").map(|entry| entry.expect("readable")) {
         match entry.path().is_dir() {
@@ -24,7 +26,7 @@ fn copy(from: &Path, to: &Path) {
     }
 }
 
-fn release(commit: &str) -> Place {
+pub fn release(commit: &str) -> Place {
     let place = Place::new();
     copy(&Path::new("tests/releases").join(commit), &place.path(""));
     place
@@ -32,15 +34,28 @@ fn release(commit: &str) -> Place {
 
 /// Runs a command line and returns all that it prints.
 #[track_caller]
-fn exits(place: &Place, line: &str, expected: i32) -> String {
+pub fn exits(place: &Place, line: &str, expected: i32) -> String {
     let done = place.folkmoot(&line.split(' ').collect::<Vec<_>>());
     let said = stdout(&done) + &stderr(&done);
     assert_eq!(code(&done), expected, "{line}\n{said}");
     said
 }
 
-fn read(place: &Place, file: &str) -> String {
+pub fn read(place: &Place, file: &str) -> String {
     fs::read_to_string(place.path(file)).unwrap_or_else(|error| panic!("{file}: {error}"))
+}
+
+/// The cells of a row, by column.
+pub type Row = BTreeMap<String, String>;
+
+pub fn rows(place: &Place, table: &str) -> Vec<Row> {
+    let mut reader = csv::Reader::from_path(place.path(table)).unwrap_or_else(|error| panic!("{table}: {error}"));
+    reader.deserialize().map(|row| row.expect("a whole row")).collect()
+}
+
+/// Whether this build has the model of a release.
+pub fn is_current(release: &Place) -> bool {
+    folkmoot::folder::Manifest::read(&release.path("run")).expect("it can be read").expect("it is there").is_current_model()
 }
 
 fn first_run(place: &Place, folder: &str) -> String {
@@ -49,7 +64,7 @@ fn first_run(place: &Place, folder: &str) -> String {
 
 #[test]
 fn the_tables_of_every_release_are_read_and_its_shards_merged() {
-    for (commit, model) in RELEASES {
+    for (commit, model, _) in RELEASES {
         let place = release(commit);
         exits(&place, "merge sharded", 0);
         for file in ["runs.csv", "points.csv"] {
@@ -74,21 +89,59 @@ fn a_retired_key_loads_with_a_warning() {
     assert!(!read(&place, "again/scenario.toml").contains("review_every"));
 }
 
+/// Checks that a command is refused, with a message that names the release and does not blame the folder.
+#[track_caller]
+fn assert_asks_for_release(place: &Place, line: &str, commit: &str) {
+    let said = exits(place, line, 2);
+    assert!(said.contains(&format!("(commit {}", &commit[..7])), "{line}\n{said}");
+    let blames = said.contains("--force") || said.to_lowercase().replace("unchanged", "").contains("changed");
+    assert!(!blames && !said.contains('…'), "{line}\n{said}");
+}
+
+/// Returns, for each row of a stored folder, whether the folder `fresh` has a row with the same values.
+fn are_reproduced(place: &Place, stored: &str, fresh: &str) -> Vec<bool> {
+    let [stored, fresh] = [stored, fresh].map(|folder| rows(place, &format!("{folder}/runs.csv")));
+    let is_same = |old: &Row, new: &Row| {
+        old.iter().all(|(column, cell)| ["run_id", "point"].contains(&column.as_str()) || new.get(column) == Some(cell))
+    };
+    stored.iter().map(|old| fresh.iter().any(|new| is_same(old, new))).collect()
+}
+
 #[test]
-fn runs_of_a_release_are_repeated_and_resumed_only_by_its_own_model() {
-    for (commit, model) in RELEASES {
+fn runs_of_a_release_are_repeated_exactly_if_this_build_gives_their_values() {
+    for (commit, ..) in RELEASES {
+        let place = release(commit);
+        exits(&place, "merge sharded --plots none", 0);
+        let runs = ["run", "shock"].into_iter().filter(|folder| place.path(folder).exists());
+        let sweeps = ["sweep", "sharded", "interrupted", "sampled"].into_iter().filter(|it| place.path(it).exists());
+        let inputs = runs
+            .map(|it| (it, format!("run {it}/scenario.toml")))
+            .chain(sweeps.map(|it| (it, format!("sweep {it}/experiment.toml"))));
+        for (folder, command) in inputs {
+            let (before, n) = (place.results(folder), place.manifest(folder)["replicates"].as_u64().expect("a number").min(4));
+            exits(&place, &format!("{command} --replicates {n} --plots none --force --out fresh"), 0);
+            let same = are_reproduced(&place, folder, "fresh");
+            assert!(!is_current(&place) || !same.contains(&false), "{commit} {folder}: results changed within a model version");
+            let replay = format!("replay {} {folder}", first_run(&place, folder));
+            let lines =
+                [(format!("verify {folder}"), !same.contains(&false)), (format!("{replay} --trace"), same[0]), (replay, same[0])];
+            for (line, works) in lines {
+                if works { drop(exits(&place, &line, 0)) } else { assert_asks_for_release(&place, &line, commit) }
+            }
+            assert_same(&place.results(folder), &before);
+        }
+    }
+}
+
+#[test]
+fn runs_of_a_release_are_resumed_only_by_its_own_model() {
+    for (commit, model, n_interrupted) in RELEASES {
         let place = release(commit);
         exits(&place, "merge sharded", 0);
         let lines = [
-            "verify run".to_owned(),
-            "verify sweep".to_owned(),
-            "verify sharded".to_owned(),
-            "verify interrupted".to_owned(),
-            format!("replay {} run", first_run(&place, "run")),
-            format!("replay {} sweep --trace", first_run(&place, "sweep")),
-            "run partnership.toml --replicates 5 --resume --out run".to_owned(),
-            "sweep w.toml --replicates 20 --resume --out interrupted".to_owned(),
-            "sweep w.toml --shard 0/2 --out sharded".to_owned(),
+            "run partnership.toml --replicates 5 --resume --out run",
+            "sweep w.toml --replicates 20 --resume --out interrupted",
+            "sweep w.toml --shard 0/2 --out sharded",
         ];
         let before = place.results("");
         if model == Some(MODEL_VERSION) {
@@ -97,24 +150,17 @@ fn runs_of_a_release_are_repeated_and_resumed_only_by_its_own_model() {
                 let (before, now) = (&before[table], read(&place, table));
                 assert!(now.len() > before.len() && now.as_bytes().starts_with(before), "{table}");
             }
-            continue;
+        } else {
+            let others = [
+                "run partnership.toml --out run",
+                "sweep w.toml --slurm 2 --out sharded",
+                "merge sharded --resume --out interrupted",
+            ];
+            lines.iter().chain(&others).for_each(|line| assert_asks_for_release(&place, line, commit));
+            assert_same(&place.results(""), &before);
+            let warning = format!("warning: only {n_interrupted} of 80 runs are used");
+            assert!(exits(&place, "summarize interrupted", 0).contains(&warning));
         }
-        for line in lines.iter().map(String::as_str).chain([
-            "run partnership.toml --out run",
-            "sweep w.toml --slurm 2 --out sharded",
-            "merge sharded --resume --out interrupted",
-        ]) {
-            let said = exits(&place, line, 2);
-            assert!(said.contains(&format!("(commit {commit}")), "{line}\n{said}");
-            assert!(
-                !said.contains("--force")
-                    && !said.to_lowercase().replace("unchanged", "").contains("changed")
-                    && !said.contains('…'),
-                "{line}\n{said}"
-            );
-        }
-        assert_same(&place.results(""), &before);
-        assert!(exits(&place, "summarize interrupted", 0).contains("warning: only 3 of 80 runs are used"));
     }
 }
 

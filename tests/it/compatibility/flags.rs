@@ -1,10 +1,10 @@
-//! Every argument and flag of commit 867b4b4 is still offered, with its short form, value name and listed values.
+//! Every argument and flag of commit 4d92d106 is still offered, with its short form, value name and listed values.
 
 use std::collections::BTreeMap;
 use std::process::Command;
 
 /// One line per argument: `SUBCOMMAND SYNTAX`, then `(-s)` for a short form and `= a|b` for listed values.
-const RELEASED: &str = include_str!("flags-867b4b4.txt");
+const RELEASED: &str = include_str!("flags-4d92d106.txt");
 
 #[derive(Debug)]
 struct Argument {
@@ -79,7 +79,7 @@ fn every_released_argument_is_still_offered() {
         let (subcommand, argument) = line.split_once(' ').expect("a subcommand and an argument");
         released.entry(subcommand).or_default().push(Argument::from_list(argument));
     }
-    assert_eq!(released.len(), 21);
+    assert_eq!(released.len(), 29);
     let mut broken = Vec::new();
     for (subcommand, arguments) in released {
         let (positionals, flags): (Vec<_>, Vec<_>) = offered(subcommand).into_iter().partition(Argument::is_positional);

@@ -5,7 +5,8 @@
 mod crate_root {
     use folkmoot::{
         agents, attack, cli, control, dice, discovery, drafting, engine, error, event, experiment, export, folder, guide, math,
-        metrics, odd, plan, power, rules, runs, scenario, stats, story, stress, tables, text, theory, units, validate, world,
+        metrics, odd, plan, power, records, report, rules, runs, scenario, stats, story, stress, tables, text, theory, units,
+        validate, world,
     };
 }
 

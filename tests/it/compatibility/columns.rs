@@ -1,0 +1,97 @@
+//! The commands that wrote the samples of commit 4d92d106 still write every table, with every column.
+
+use super::stored_formats::RELEASE;
+use crate::cli::Place;
+use crate::stored::{exits, release};
+use std::collections::BTreeSet;
+use std::fs;
+
+fn header(place: &Place, table: &str) -> BTreeSet<String> {
+    let mut reader = csv::Reader::from_path(place.path(table)).unwrap_or_else(|error| panic!("{table}: {error}"));
+    reader.headers().expect("there is a header").iter().map(str::to_owned).collect()
+}
+
+/// Checks that the folder `new` has every table of a stored folder with all its columns, and every key of its manifest.
+#[track_caller]
+fn assert_has_columns_of(place: &Place, stored: &str) {
+    let names = fs::read_dir(place.path(stored)).expect("the sample is there").map(|entry| entry.expect("readable").file_name());
+    let tables = Vec::from_iter(names.map(|name| name.to_string_lossy().into_owned()).filter(|name| name.ends_with(".csv")));
+    assert!(!tables.is_empty(), "{stored}");
+    for table in tables {
+        let [old, new] = [stored, "new"].map(|folder| header(place, &format!("{folder}/{table}")));
+        assert!(old.is_subset(&new), "{stored}/{table} lost {:?}", old.difference(&new));
+    }
+    if place.path(stored).join("manifest.json").exists() {
+        let [old, new] = [stored, "new"].map(|folder| place.manifest(folder));
+        old.as_object().expect("an object").keys().for_each(|key| assert!(new.get(key).is_some(), "{stored}: {key}"));
+    }
+}
+
+/// Runs each command with `--out new`, and compares that with a stored folder.
+fn assert_columns_are_kept(cases: &[(&str, &str)]) {
+    let place = release(RELEASE);
+    for (stored, command) in cases {
+        exits(&place, &format!("{command} --out new"), if *stored == "gate" { 4 } else { 0 });
+        assert_has_columns_of(&place, stored);
+        fs::remove_dir_all(place.path("new")).expect("it can be removed");
+    }
+}
+
+#[test]
+fn runs_and_comparisons_keep_their_columns() {
+    assert_columns_are_kept(&[
+        ("run", "run partnership.toml --replicates 2 --plots none"),
+        ("shock", "run small.toml --series raw --plots none"),
+        ("sweep", "sweep w.toml --plots none"),
+        ("compare", "compare partnership.toml board_approval.toml --replicates 2 --plots none"),
+        ("power", "power small.toml"),
+        ("tornado", "sensitivity small.toml --rules --replicates 2 --plots none"),
+    ]);
+}
+
+#[test]
+fn analyses_of_new_and_stored_sweeps_keep_their_columns() {
+    let place = release(RELEASE);
+    let analyse = || {
+        exits(&place, "summarize new", 0);
+        exits(&place, "sensitivity new --plots none", 0);
+        exits(&place, "discover new --where delay_median_days>14 --plots none", 0);
+        assert_has_columns_of(&place, "sampled");
+    };
+    exits(&place, "sweep sampled.toml --plots none --out new", 0);
+    analyse();
+    fs::remove_dir_all(place.path("new")).expect("it can be removed");
+    crate::stored::copy(&place.path("sampled"), &place.path("new"));
+    for derived in ["settings.csv", "contrasts.csv", "sensitivity.csv", "boxes.csv", "peeling.csv"] {
+        fs::remove_file(place.path("new").join(derived)).expect("it is there");
+    }
+    analyse();
+}
+
+/// `stored_formats` compares the tables of `recount`, cell by cell.
+#[test]
+fn imported_records_keep_their_columns() {
+    assert_columns_are_kept(&[
+        ("records/record", "import records/votes.csv"),
+        ("records/minutes", "import records/minutes.csv records/motions.csv records/register.csv --map records/minutes.toml"),
+        ("records/polls", "import records/snapshot_proposals.json records/snapshot_votes.json"),
+        ("records/governor", "import records/VoteCast.csv records/ProposalCreated.csv records/ProposalCanceled.csv"),
+    ]);
+}
+
+#[test]
+fn briefs_and_gates_keep_their_columns() {
+    assert_columns_are_kept(&[
+        (
+            "brief",
+            "brief small.toml --with slow:decisions.operational.route.board.vote.period=28 --quick --trials 20 --for researchers",
+        ),
+        ("gate", "stress small.toml --runs 600 --replicates 20 --moves self_deal,recruit --gate limits.toml --plots none"),
+    ]);
+}
+
+#[test]
+#[ignore = "slow: searches for mitigations"]
+fn attack_searches_keep_their_columns() {
+    assert_columns_are_kept(&[("stress", "stress small.toml --runs 600 --replicates 20 --moves self_deal --plots none")]);
+}
