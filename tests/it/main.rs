@@ -38,6 +38,7 @@ mod ending;
 mod evolution;
 mod explain;
 mod folders;
+mod formal_power;
 mod fuzz;
 mod groups;
 #[cfg(unix)]

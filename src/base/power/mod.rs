@@ -54,6 +54,8 @@ mod wide_counter;
 pub use crate::math::fraction::Fraction;
 pub use banzhaf::{Banzhaf, Counts};
 pub use compound::{Assembly, Compound, Indices, PowerTable, QuickShapley, Seating};
+#[doc(hidden)]
+pub use compound::{ElectedSeats, Participants, RequestGame, Rights};
 pub use concentration::{Concentration, fewest, largest_first};
 pub use enumerated_game::{Listed, Minimal};
 pub use game::{Game, GameError};

@@ -113,9 +113,15 @@ impl Election {
     /// Seats that so many electors are sure of against so many others, if both sides have candidates enough and spread their votes
     /// as well as they can. A tie goes to the others.
     pub fn seats_won(&self, electors: u32, others: u32) -> u32 {
+        self.seats_won_by_weight(electors.into(), others.into())
+    }
+
+    /// As [`Election::seats_won`], if every unit of weight could vote by itself.
+    pub(crate) fn seats_won_by_weight(&self, electors: u64, others: u64) -> u32 {
         match self.ballot {
             Ballot::Single => {
-                (1..=self.seats).take_while(|won| electors / won > others / (self.seats - won + 1)).last().unwrap_or(0)
+                let is_sure = |won: &u32| electors / u64::from(*won) > others / u64::from(self.seats - won + 1);
+                (1..=self.seats).take_while(is_sure).last().unwrap_or(0)
             }
             Ballot::Block | Ballot::Ranked if electors > others => self.seats,
             Ballot::Block | Ballot::Ranked => 0,

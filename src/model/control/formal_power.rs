@@ -1,161 +1,139 @@
-//! Formal power: the Shapley-Shubik index over whole routes, averaged with the money that is asked for on each.
+//! Formal power: each member's Shapley value in the game of getting a request paid, averaged over routes by the money asked for.
 //!
-//! Where a proposal passes although nobody acts, its proposers are one more player whose support is needed. A route that is no
-//! voting game, such as a funding round, gives each of its stages an equal part, which the seats share by voting weight.
+//! There are two games. In office, the holders of seats and the delegates play. In the indirect game, electors play in place of
+//! those whom they elect, and every holder has its own votes.
 
+use super::flows::{Flow, weighted};
 use super::proposal_case::ProposalCase;
-use super::{CostBand, bands};
-use crate::scenario::Scenario;
+use super::request::{Request, Seen};
 use crate::world::World;
-use folkmoot_base::dice::Stream;
-use folkmoot_base::power::Compound;
-use folkmoot_base::units::{Money, PartyId, SourceId};
-
-/// The number of equally likely costs that stand for all that a source asks for.
-const N_COST_QUANTILES: u32 = 200;
-
-/// The proposals of one source that take the same stages.
-#[derive(Clone, Debug)]
-pub(crate) struct Flow {
-    pub(super) source: SourceId,
-    pub(super) band: CostBand,
-    /// The first that any flow has is its weight: money a day, proposals a day, and the share of its source.
-    sizes: [f64; 3],
-}
+use folkmoot_base::dice::{Dice, Key, Purpose};
+use folkmoot_base::units::{BodyId, KindId, PartyId};
 
 /// Formal power at one moment.
 #[derive(Clone, Debug)]
 pub(crate) struct FormalPower {
-    /// By group; the sum is 1.
+    /// In office, by group; the sum is 1.
     pub by_group: Vec<f64>,
-    /// The share of the most powerful member.
+    /// The same in the indirect game.
+    pub indirect_by_group: Vec<f64>,
+    /// By group, the largest share of the money that one member can stop alone, in either game.
+    pub veto_by_group: Vec<f64>,
+    /// The share of the most powerful member, in either game.
     pub top_member: f64,
     /// Whether it depends on no random number.
     pub is_exact: bool,
 }
 
-/// Power on one route. The proposers have what the seats leave of 1.
-struct RouteShares {
-    seats: Vec<(PartyId, f64)>,
-    contenders: Vec<PartyId>,
-    is_exact: bool,
-}
-
-/// Returns what is expected to be asked for under these rules, by source and band. The adversary's requests count only where
-/// there are no others, so that an attack does not change the weights.
-pub(crate) fn flows(rules: &Scenario, hostile: Option<SourceId>) -> Vec<Flow> {
-    let mut flows = Vec::new();
-    for (id, source) in (0..).map(SourceId).zip(&rules.sources).filter(|(_, source)| !source.is_motion) {
-        let rate = if Some(id) == hostile { 0.0 } else { source.per_day };
-        let quantile = |step: u32| source.cost.quantile((f64::from(step) + 0.5) / f64::from(N_COST_QUANTILES)).max(0.0);
-        let costs = (0..N_COST_QUANTILES).map(|step| Money((quantile(step) * Money::MAJOR as f64) as u64));
-        let is_payable = |cost: &Money| rules.largest_payment(source, *cost).is_none_or(|(most, _)| *cost <= most);
-        let costs: Vec<Money> = costs.filter(is_payable).collect();
-        let kind = &rules.kinds[source.kind.idx()];
-        for band in bands(&kind.route) {
-            let within = || costs.iter().filter(|cost| band.contains(**cost));
-            let money = if kind.moves_money { within().map(|cost| cost.major()).sum() } else { 0.0 };
-            let n = within().count() as f64;
-            flows.extend((n > 0.0).then_some(Flow { source: id, band, sizes: [rate * money, rate * n, n] }));
-        }
-    }
-    flows
-}
-
-impl Flow {
-    /// Returns the money asked for each day; 0 while nobody can propose.
-    pub(super) fn money(&self, world: &World) -> f64 {
-        self.proposers(world).next().map_or(0.0, |_| self.sizes[0])
-    }
-
-    /// Returns the members who may propose now; none if nobody is there to do the work.
-    fn proposers<'w>(&self, world: &'w World) -> impl Iterator<Item = PartyId> + 'w {
-        let source = &world.rules().sources[self.source.idx()];
-        let is_open = source.cell().is_none_or(|cell| world.teams()[cell.idx()].is_open);
-        world.seats().members(source.body).filter(move |party| is_open && world.parties().active()[party.idx()])
-    }
+/// Power in one game, by member.
+pub(super) struct MemberPower {
+    /// The sum is 1.
+    pub shares: Vec<f64>,
+    /// The share of the requests that each can stop alone.
+    pub vetoes: Vec<f64>,
+    top_share: f64,
+    pub is_exact: bool,
+    pub is_approximate: bool,
 }
 
 /// Returns everything that [`measure`] reads of a world, besides random numbers.
 pub(crate) fn inputs(world: &World, flows: &[Flow]) -> Vec<u64> {
+    let (rules, seats, parties) = (world.rules(), world.seats(), world.parties());
     let mut inputs = vec![u64::from(world.version().0)];
+    inputs.extend(parties.active().iter().map(|is_active| u64::from(*is_active)));
+    for (id, body) in (0..).map(BodyId::at).zip(&rules.bodies) {
+        inputs.extend(seats.members(id).map(|party| u64::from(party.0)).chain([u64::MAX]));
+        if let Some(election) = &body.elected {
+            inputs.extend(seats.chairs(election.by).map(world.elector_weights(election)).chain([u64::MAX]));
+        }
+    }
+    for (id, kind) in (0..).map(KindId::at).zip(&rules.kinds) {
+        inputs.extend(world.delegates(id).iter().map(|delegate| delegate.map_or(u64::MAX, |party| party.0.into())));
+        if let Some(least) = kind.admission.holding {
+            inputs.extend(parties.tokens().iter().map(|tokens| u64::from(*tokens >= least)));
+        }
+    }
     for flow in flows.chunk_by(|one, next| one.source == next.source).map(|of_source| &of_source[0]) {
-        inputs.extend(flow.proposers(world).map(|party| u64::from(party.0)).chain([u64::MAX]));
-        let case = ProposalCase::new(world, flow.source, flow.band);
-        for stage in case.all_stages() {
-            let holders = world.seats().holders(world.seats().row_of(flow.source, stage), world.parties().active());
-            inputs.extend(holders.flat_map(|(_, party, weight)| [u64::from(party.0), weight.0]).chain([u64::MAX]));
+        inputs.push(flow.is_open(world).into());
+        for stage in ProposalCase::new(world, flow.source, flow.band).all_stages() {
+            inputs.extend(seats.holders(seats.row_of(flow.source, stage), parties.active()).map(|(.., weight)| weight.0));
         }
     }
     inputs
 }
 
-/// Measures formal power under the rules and seats of this moment; `None` if no proposal can pass.
-pub(crate) fn measure(world: &World, flows: &[Flow], stream: &mut Stream) -> Option<FormalPower> {
-    let mut routes = Vec::new();
-    let mut live = Vec::new();
-    for flow in flows.iter().filter(|flow| flow.proposers(world).next().is_some()) {
-        let case = ProposalCase::new(world, flow.source, flow.band);
-        let key = case.deciders();
-        let at = routes.iter().position(|(known, _)| *known == key).unwrap_or_else(|| {
-            routes.push((key, route_shares(&case, stream)));
-            routes.len() - 1
-        });
-        live.extend(routes[at].1.is_some().then_some((flow, at)));
+/// Measures formal power under the rules and seats of this moment; `None` if no request can pass.
+pub(crate) fn measure(world: &World, flows: &[Flow]) -> Option<FormalPower> {
+    let games = both_games(world, flows)?;
+    let (in_office, indirect) = (&games[0], &games[games.len() - 1]);
+    let mut veto_by_group = vec![0.0_f64; world.scenario().groups.len()];
+    for (share, group) in games.iter().flat_map(|game| game.vetoes.iter().zip(world.parties().group())) {
+        veto_by_group[group.idx()] = share.max(veto_by_group[group.idx()]);
     }
-    let totals = [0, 1, 2].map(|size| (size, live.iter().map(|(flow, _)| flow.sizes[size]).sum::<f64>()));
-    let (size, total) = totals.into_iter().find(|(_, total)| *total > 0.0)?;
-    let parties = world.parties();
-    let (mut by_member, mut contenders) = (vec![0.0; parties.active().len()], Vec::new());
-    for (flow, route) in live.iter().filter_map(|(flow, at)| Some((flow, routes[*at].1.as_ref()?))) {
-        let weight = flow.sizes[size] / total;
-        route.seats.iter().for_each(|(party, share)| by_member[party.idx()] += weight * share);
-        // Rounding must not leave the proposers a trace of power.
-        let rest = 1.0 - route.seats.iter().map(|(_, share)| share).sum::<f64>();
-        if rest > 1e-9 {
-            let each = weight * rest / flow.proposers(world).count() as f64;
-            flow.proposers(world).for_each(|party| by_member[party.idx()] += each);
-            contenders.extend(flow.proposers(world).next());
-        }
-        contenders.extend(&route.contenders);
-    }
-    let mut by_group = vec![0.0; world.scenario().groups.len()];
-    by_member.iter().zip(parties.group()).for_each(|(share, group)| by_group[group.idx()] += share);
     Some(FormalPower {
-        by_group,
-        top_member: contenders.iter().map(|party: &PartyId| by_member[party.idx()]).fold(0.0, f64::max),
-        is_exact: routes.iter().flat_map(|(_, route)| route).all(|route| route.is_exact),
+        by_group: in_office.by_group(world),
+        indirect_by_group: indirect.by_group(world),
+        veto_by_group,
+        top_member: in_office.top_share.max(indirect.top_share),
+        is_exact: in_office.is_exact && indirect.is_exact,
     })
 }
 
-/// Returns `None` if nothing can pass.
-fn route_shares(case: &ProposalCase, stream: &mut Stream) -> Option<RouteShares> {
-    match case.game() {
-        Ok(game) => {
-            let found = game.quick_shapley(case.passes_in_silence(), stream);
-            Some(RouteShares {
-                seats: game.parties().iter().copied().zip(found.shares).collect(),
-                contenders: found.contenders.iter().map(|player| game.parties()[*player]).collect(),
-                is_exact: found.is_exact,
-            })
-        }
-        Err(Compound::NEVER) => None,
-        Err(Compound::ALWAYS) => Some(RouteShares { seats: Vec::new(), contenders: Vec::new(), is_exact: true }),
-        Err(_) => shares_by_weight(case),
-    }
+/// Returns power in office, followed by indirect power if elections or delegation can make a difference.
+pub(super) fn both_games(world: &World, flows: &[Flow]) -> Option<Vec<MemberPower>> {
+    let routes = distinct_routes(world, &weighted(world, flows.iter()));
+    let in_office = MemberPower::of(world, &routes, Seen::InOffice)?;
+    let differs = routes.iter().any(|(case, _)| Request::has_representatives(case));
+    let indirect = differs.then(|| MemberPower::of(world, &routes, Seen::Indirectly)).flatten();
+    Some([in_office].into_iter().chain(indirect).collect())
 }
 
-fn shares_by_weight(case: &ProposalCase) -> Option<RouteShares> {
-    let weighed = |stage| {
-        let seats = case.stage_participants(stage, false).seats;
-        let total: f64 = seats.iter().map(|(_, seat)| seat.weight.votes()).sum();
-        (total > 0.0).then_some((seats, total))
-    };
-    let stages: Vec<_> = case.regular_stages().filter_map(weighed).collect();
-    let n_parts = (stages.len() + usize::from(case.passes_in_silence())) as f64;
-    let seats: Vec<(PartyId, f64)> = stages
-        .iter()
-        .flat_map(|(seats, total)| seats.iter().map(move |(party, seat)| (*party, seat.weight.votes() / total / n_parts)))
-        .collect();
-    (n_parts > 0.0).then(|| RouteShares { contenders: seats.iter().map(|(party, _)| *party).collect(), seats, is_exact: true })
+/// Returns one case for all flows that have the same game, with the sum of their weights.
+pub(super) fn distinct_routes<'w>(world: &'w World<'w>, flows: &[(&Flow, f64)]) -> Vec<(ProposalCase<'w>, f64)> {
+    let (mut keys, mut routes) = (Vec::new(), Vec::new());
+    for (flow, weight) in flows {
+        let case = ProposalCase::new(world, flow.source, flow.band);
+        let key = case.deciders();
+        let at = keys.iter().position(|known| *known == key).unwrap_or_else(|| {
+            keys.push(key);
+            routes.push((case, 0.0));
+            routes.len() - 1
+        });
+        routes[at].1 += weight;
+    }
+    routes
+}
+
+impl MemberPower {
+    /// Returns the weighted mean over the routes on which something can pass; `None` if there is none.
+    pub fn of(world: &World, routes: &[(ProposalCase, f64)], seen: Seen) -> Option<MemberPower> {
+        let nothing = vec![0.0; world.parties().active().len()];
+        let mut power =
+            MemberPower { shares: nothing.clone(), vetoes: nothing, top_share: 0.0, is_exact: true, is_approximate: false };
+        let (mut total, mut contenders) = (0.0, Vec::<PartyId>::new());
+        for (case, weight) in routes {
+            let Some((game, is_approximate)) = Request::new(case, seen).game() else { continue };
+            // Equal games get equal samples.
+            let start = u64::from(world.now().0) << 32;
+            let dice = Dice::new(world.scenario().seed, world.replicate());
+            let (found, can_stop) = game.power(&mut dice.stream(Purpose::Coalition, Key::NONE, Key::NONE, start));
+            for (party, (share, can_stop)) in game.parties().iter().zip(found.shares.iter().zip(can_stop)) {
+                power.shares[party.idx()] += weight * share;
+                power.vetoes[party.idx()] += weight * f64::from(can_stop);
+            }
+            contenders.extend(found.contenders.iter().map(|player| game.parties()[*player]));
+            power.is_exact &= found.is_exact;
+            power.is_approximate |= is_approximate;
+            total += weight;
+        }
+        power.shares.iter_mut().chain(&mut power.vetoes).for_each(|sum| *sum /= total);
+        power.top_share = contenders.iter().map(|party| power.shares[party.idx()]).fold(0.0, f64::max);
+        (total > 0.0).then_some(power)
+    }
+
+    pub fn by_group(&self, world: &World) -> Vec<f64> {
+        let mut by_group = vec![0.0; world.scenario().groups.len()];
+        self.shares.iter().zip(world.parties().group()).for_each(|(share, group)| by_group[group.idx()] += share);
+        by_group
+    }
 }

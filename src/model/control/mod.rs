@@ -11,8 +11,13 @@
 //! # Ok::<(), folkmoot_model::scenario::Problems>(())
 //! ```
 
+mod delegation;
+pub(crate) mod flows;
 pub(crate) mod formal_power;
 mod proposal_case;
+mod request;
+pub(crate) mod scope;
+mod stand_ins;
 mod vetoes;
 
 pub use vetoes::veto_holders;

@@ -3,21 +3,21 @@
 use super::{ABOVE_LIMIT, Coalitions, Control, CostBand, Motion, NO_MEMBERS, Procedure, bands};
 use crate::scenario::{BenefitsFrom, Scenario, Source};
 use crate::world::World;
-use folkmoot_base::power::{Acts, Assembly, Compound, Seat, Seating};
+use folkmoot_base::power::{Acts, Assembly, Compound, Participants, Seat, Seating};
 use folkmoot_base::rules::election::{Ballot, Election};
-use folkmoot_base::rules::route::{Decider, Judge, advance, begin, bypass};
+use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::weight::Basis;
-use folkmoot_base::rules::{Asks, Ending, Facts, Next, Route, Stage, Step, Vote};
+use folkmoot_base::rules::{Asks, Ending, Facts, Next, Route, Stage, Vote};
 use folkmoot_base::units::{BodyId, GroupId, Money, PartyId, SourceId, StageId, Ticks, Weight};
 
 /// What is asked for, and by whom.
 #[derive(Clone, Copy)]
 pub(super) struct ProposalCase<'w> {
-    scenario: &'w Scenario,
-    world: &'w World<'w>,
-    route: &'w Route,
-    proposal_source: SourceId,
-    cost_band: CostBand,
+    pub scenario: &'w Scenario,
+    pub world: &'w World<'w>,
+    pub route: &'w Route,
+    pub proposal_source: SourceId,
+    pub cost_band: CostBand,
     /// See [`Procedure::own`].
     own: Option<BodyId>,
     /// The proposer, or the accused of a motion, where that costs a seat on the way.
@@ -70,12 +70,12 @@ impl<'w> ProposalCase<'w> {
     /// One case for an accused without a seat on the way, and one for the first of each group with seats that no earlier one has.
     pub fn by_accused(self) -> Vec<Self> {
         let (stages, game) = self.compound_game(false);
-        let has_seat = |party: &PartyId| {
-            stages.iter().any(|(_, assembly)| assembly.seats.binary_search_by_key(party, |(holder, _)| *holder).is_ok())
+        let has_say = |party: &PartyId| {
+            stages.iter().any(|(_, participants)| has_seat(participants, *party) || judges(participants, *party))
         };
         let (mut seated, others): (Vec<PartyId>, Vec<PartyId>) = match self.removal_from() {
-            Some(body) => self.world.seats().members(body).partition(has_seat),
-            None => (0..self.world.parties().active().len()).map(PartyId::at).partition(has_seat),
+            Some(body) => self.world.seats().members(body).partition(has_say),
+            None => (0..self.world.parties().active().len()).map(PartyId::at).partition(has_say),
         };
         seated.dedup_by_key(|party| self.scenario.group_of(*party));
         let is_alike = |one: PartyId, other: PartyId| game.as_ref().is_ok_and(|game| game.are_alike(&[one, other]));
@@ -120,45 +120,13 @@ impl<'w> ProposalCase<'w> {
         (0..self.route.len()).map(StageId::at)
     }
 
-    /// The stages in which a body is asked if nothing is escalated and no optional stage is taken.
-    pub fn regular_stages(&self) -> impl Iterator<Item = StageId> {
-        let applies =
-            |stage: &Stage| stage.optional.is_none() && !stage.guard.only_escalated && stage.guard.holds(self.cost_band.cost());
-        self.all_stages().filter(move |id| applies(&self.route[id.idx()]) && self.deciding_body(*id).is_some())
-    }
-
     /// Returns a value that is equal for cases with the same game, where no single member stands aside.
     pub fn deciders(&self) -> impl PartialEq + use<'w> {
         let by_stage = self.all_stages().map(|stage| (self.deciding_body(stage), Vec::from_iter(self.recused_groups(stage))));
         (self.source().kind, self.cost_band, Vec::from_iter(by_stage))
     }
 
-    /// Whether a proposal passes the whole route if nobody votes, consents or objects.
-    pub fn passes_in_silence(&self) -> bool {
-        let cost = self.cost_band.cost();
-        let (mut steps, mut entered) = (vec![begin(self.route, cost)], Vec::new());
-        while let Some(step) = steps.pop() {
-            match step {
-                Step::Passed => return true,
-                Step::Enter(id) | Step::Escalate(id) if !entered.contains(&id) => {
-                    entered.push(id);
-                    steps.extend(bypass(self.route, step, cost));
-                    steps.extend(self.ending_in_silence(id).map(|ending| advance(self.route, id, ending, cost, u8::MAX)));
-                }
-                _ => {}
-            }
-        }
-        false
-    }
-
-    fn ending_in_silence(&self, id: StageId) -> Option<Ending> {
-        let (stage, seats) = (&self.route[id.idx()], self.world.seats());
-        let row = seats.row(seats.row_of(self.proposal_source, id));
-        let (elapsed, groups) = (Ticks(u32::MAX), &row.groups);
-        stage.ending(&Facts { elapsed, groups, tabled: stage.at_meeting, ..Facts::all_spoken(row.electorate) })
-    }
-
-    fn source(&self) -> &'w Source {
+    pub fn source(&self) -> &'w Source {
         &self.scenario.sources[self.proposal_source.idx()]
     }
 
@@ -196,7 +164,11 @@ impl<'w> ProposalCase<'w> {
     fn find_coalitions(&self, electors_play: bool) -> (Vec<StageId>, Result<Control, &'static str>) {
         let (stages, game) = self.compound_game(electors_play);
         let game = if stages.iter().any(|(stage, _)| self.awaits_members(*stage)) { Err(NO_MEMBERS) } else { game };
-        let players = |(stage, assembly): &(StageId, Assembly)| match &assembly.seating {
+        let judges = |(stage, participants): &(StageId, Participants)| {
+            let body = self.judging_body(*stage).filter(|body| Some(*body) != self.deciding_body(*stage))?;
+            Some((body, participants.judges.clone()?))
+        };
+        let players = |(stage, Participants { assembly, .. }): &(StageId, Participants)| match &assembly.seating {
             Seating::Election(election, electors) => Some((election.by, electors.clone())),
             Seating::Own | Seating::Panel(_) => {
                 Some((self.deciding_body(*stage)?, assembly.seats.iter().map(|(party, _)| *party).collect()))
@@ -206,8 +178,8 @@ impl<'w> ProposalCase<'w> {
             n_parties: game.parties().len(),
             carry: Coalitions::from_game(self.scenario, &game, Acts::Carry),
             stop: Coalitions::from_game(self.scenario, &game, Acts::Stop),
-            bodies: stages.iter().filter_map(players).collect(),
-            has_panel: stages.iter().any(|(_, assembly)| matches!(assembly.seating, Seating::Panel(_))),
+            bodies: stages.iter().filter_map(players).chain(stages.iter().filter_map(judges)).collect(),
+            has_panel: stages.iter().any(|(_, participants)| matches!(participants.assembly.seating, Seating::Panel(_))),
             game,
         });
         (stages.iter().map(|(stage, _)| *stage).collect(), control)
@@ -221,24 +193,23 @@ impl<'w> ProposalCase<'w> {
         is_needed && !goes_on && self.deciding_body(id).is_some_and(|body| self.scenario.is_unstaffed(body))
     }
 
-    /// Returns the game of the sitting members alone.
-    pub(super) fn game(&self) -> Result<Compound, &'static str> {
-        Compound::of(self.route, self.cost_band.cost(), &mut |stage| self.stage_participants(stage, false))
-    }
-
-    /// The stages that it may enter with who sits there, and their game.
-    pub fn compound_game(&self, electors_play: bool) -> (Vec<(StageId, Assembly)>, Result<Compound, &'static str>) {
+    /// The stages that it may enter with who takes part there, and their game.
+    fn compound_game(&self, electors_play: bool) -> (Vec<(StageId, Participants)>, Result<Compound, &'static str>) {
         let mut stages = Vec::new();
-        let game = Compound::of(self.route, self.cost_band.cost(), &mut |stage| {
-            let assembly = self.stage_participants(stage, electors_play);
-            stages.push((stage, assembly.clone()));
-            assembly
+        let game = Compound::of_participants(self.route, self.cost_band.cost(), &mut |stage| {
+            let assembly = self.assembly(stage, electors_play);
+            let mut judges =
+                self.judging_body(stage).map(|body| self.able_to_judge(stage, self.active_members(body), &assembly.seats));
+            judges.iter_mut().for_each(|judges| judges.retain(|party| Some(*party) != self.absent));
+            let participants = Participants { judges, ..assembly.into() };
+            stages.push((stage, participants.clone()));
+            participants
         });
         stages.sort_by_key(|(stage, _)| *stage);
         (stages, game)
     }
 
-    pub fn stage_participants(&self, id: StageId, electors_play: bool) -> Assembly {
+    pub fn assembly(&self, id: StageId, electors_play: bool) -> Assembly {
         let (stage, chairs) = (&self.route[id.idx()], self.world.seats());
         let row = chairs.row_of(self.proposal_source, id);
         let holders = chairs.holders(row, self.world.parties().active()).take(chairs.row(row).electorate.seats as usize);
@@ -256,8 +227,30 @@ impl<'w> ProposalCase<'w> {
         let recused: Vec<usize> = self.recused_groups(id).map(GroupId::idx).collect();
         let absent = self.absent.filter(|_| stage.recuses_proposer || self.source().is_motion);
         seats.retain(|(party, _)| Some(*party) != absent && !recused.contains(&self.scenario.group_of(*party)));
-        let panel = self.scenario.panel(stage, 0).filter(|size| (*size as usize) < seats.len());
-        Assembly { seats, seating: panel.map_or(Seating::Own, Seating::Panel) }
+        Assembly { seating: self.seating(id, seats.len()), seats }
+    }
+
+    /// Returns whether so many members all have a say in a stage, or a panel is drawn from them.
+    pub fn seating(&self, id: StageId, n_members: usize) -> Seating {
+        let panel = self.scenario.panel(&self.route[id.idx()], 0).filter(|size| (*size as usize) < n_members);
+        panel.map_or(Seating::Own, Seating::Panel)
+    }
+
+    pub fn active_members(&self, body: BodyId) -> Vec<PartyId> {
+        self.world.seats().members(body).filter(|party| self.world.parties().active()[party.idx()]).collect()
+    }
+
+    /// The body that judges the objections in a stage.
+    pub fn judging_body(&self, id: StageId) -> Option<BodyId> {
+        self.route[id.idx()].judges(self.source().own_body)
+    }
+
+    /// Of a body that is drawn, only those with a seat in the stage judge.
+    pub fn able_to_judge(&self, id: StageId, mut members: Vec<PartyId>, seats: &[(PartyId, Seat)]) -> Vec<PartyId> {
+        if self.judging_body(id).is_some_and(|body| self.scenario.bodies[body.idx()].drawn.is_some()) {
+            members.retain(|party| seats.binary_search_by_key(party, |(holder, _)| *holder).is_ok());
+        }
+        members
     }
 
     /// Gives the next member the sole say or the casting vote that a suspended member had.
@@ -274,10 +267,11 @@ impl<'w> ProposalCase<'w> {
     }
 
     /// Of those who may ask: the first of each group who must stay out somewhere, and `None` for all who need not.
-    fn proposer_set(&self, stages: &[(StageId, Assembly)]) -> Vec<Option<PartyId>> {
+    fn proposer_set(&self, stages: &[(StageId, Participants)]) -> Vec<Option<PartyId>> {
         let stays_out = |party: &PartyId| {
-            let mut recusing = stages.iter().filter(|(stage, _)| self.route[stage.idx()].recuses_proposer);
-            recusing.any(|(_, assembly)| assembly.seats.binary_search_by_key(party, |(holder, _)| *holder).is_ok())
+            stages.iter().any(|(stage, participants)| {
+                self.route[stage.idx()].recuses_proposer && has_seat(participants, *party) || judges(participants, *party)
+            })
         };
         let members = self.world.seats().members(self.scenario.sources[self.proposal_source.idx()].body);
         let (mut recused, others): (Vec<PartyId>, Vec<PartyId>) = members.partition(stays_out);
@@ -286,7 +280,7 @@ impl<'w> ProposalCase<'w> {
     }
 
     /// The body that is asked in a stage.
-    fn deciding_body(&self, stage: StageId) -> Option<BodyId> {
+    pub fn deciding_body(&self, stage: StageId) -> Option<BodyId> {
         let Stage { decider, mechanism, .. } = &self.route[stage.idx()];
         decider.body(self.source().own_body).filter(|_| mechanism.asks() != Asks::Nothing)
     }
@@ -314,7 +308,7 @@ impl<'w> ProposalCase<'w> {
             (is_relative && self.suspended().is_some(), "weights as before the suspension"),
             (self.deciding_body(id).is_some_and(|body| self.scenario.is_unstaffed(body)), "a body on the way has no members yet"),
             (stage.chair.is_some(), "the chair's casting vote decides a tie"),
-            (stage.judge != Judge::Nobody, "no objection is dismissed"),
+            (self.judging_body(id).is_some(), "judges dismiss an objection only if they support the proposal"),
             (stage.mechanism.bond() > Money(0), "everybody can afford to object"),
             (stage.mechanism.delegation().is_some(), "no votes are delegated"),
             (stage.mechanism.draws(0).is_some(), "nobody appeals to a larger jury"),
@@ -326,4 +320,12 @@ impl<'w> ProposalCase<'w> {
         ];
         notes.into_iter().filter_map(|(holds, note)| holds.then_some(note))
     }
+}
+
+fn has_seat(stage: &Participants, party: PartyId) -> bool {
+    stage.assembly.seats.binary_search_by_key(&party, |(holder, _)| *holder).is_ok()
+}
+
+fn judges(stage: &Participants, party: PartyId) -> bool {
+    stage.judges.as_ref().is_some_and(|judges| judges.binary_search(&party).is_ok())
 }

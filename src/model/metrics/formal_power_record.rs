@@ -2,10 +2,10 @@
 //!
 //! It is measured on the first day, whenever a change begins or ends, and at most twelve more times if seats have changed.
 
-use crate::control::formal_power::{self, Flow, FormalPower};
+use crate::control::flows::{Flow, flows};
+use crate::control::formal_power::{self, FormalPower};
 use crate::scenario::ChangeSet;
 use crate::world::World;
-use folkmoot_base::dice::{Dice, Key, Purpose};
 use folkmoot_base::units::{VersionId, share_of};
 use std::collections::BTreeMap;
 
@@ -57,16 +57,12 @@ impl FormalPowerRecord {
     }
 
     fn measure(&mut self, world: &World) -> Option<FormalPower> {
-        let scenario = world.scenario();
-        let hostile = scenario.organisation.adversary.as_ref().map(|adversary| adversary.source);
-        let flows = self.flows_by_version.entry(world.version()).or_insert_with(|| formal_power::flows(world.rules(), hostile));
+        let flows = self.flows_by_version.entry(world.version()).or_insert_with(|| flows(world.rules()));
         let inputs = (world.parties().active().len() <= MAX_KNOWN_MEMBERS).then(|| formal_power::inputs(world, flows));
         if let Some(known) = inputs.as_ref().and_then(|inputs| self.known.get(inputs)) {
             return Some(known.clone());
         }
-        let start = u64::from(world.now().0) << 32;
-        let mut stream = Dice::new(scenario.seed, world.replicate()).stream(Purpose::Coalition, Key::NONE, Key::NONE, start);
-        let power = formal_power::measure(world, flows, &mut stream)?;
+        let power = formal_power::measure(world, flows)?;
         if power.is_exact && self.known.len() < MAX_KNOWN_STATES {
             self.known.extend(inputs.map(|inputs| (inputs, power.clone())));
         }

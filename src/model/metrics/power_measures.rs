@@ -1,6 +1,7 @@
 //! The three measures of power (formal power, decisions swung, dependence on a funder), and the money given.
 
 use super::{Better, Family, Metric, Record, Topic, Unit, Value};
+use crate::control::flows::asks_for_money;
 use crate::scenario::Scenario;
 use folkmoot_base::format::whole_percent;
 use folkmoot_base::text::{capital, is_plural};
@@ -11,8 +12,11 @@ const SHAPLEY: &str = "guides: power imbalances; Shapley and Shubik 1954, on the
 const COUNTERFACTUAL: &str = "guides: power imbalances; one stage, same state, same random numbers";
 const DEFAULTS: Metric = Metric { unit: Unit::Share, better: Better::Down, ..Metric::with_defaults(Topic::Power, SHAPLEY) };
 
-/// The start of the ids of formal power.
-const FORMAL_POWER: &str = "formal_power_";
+/// The starts of the ids that come from the games of formal power.
+const FORMAL_POWER: [&str; 3] = ["formal_power_", "indirect_power_", "veto_share_"];
+
+/// Smaller differences between formal and indirect power disappear in whole percentages.
+const MIN_SHOWN_DIFFERENCE: f64 = 0.005;
 
 /// See the module.
 pub const METRICS: &[Metric] = &[
@@ -20,7 +24,7 @@ pub const METRICS: &[Metric] = &[
         id: "formal_power_top",
         name: "formal power of the top member",
         is_headline: true,
-        definition: "Share of formal power that the most powerful single member holds.",
+        definition: "Largest share of formal power that one member holds, in office or through elections and delegation.",
         value: Value::Apart {
             run: |r| r.formal_power.mean(|power| power.top_member),
             at_date: |r| r.formal_power.now(|power| power.top_member),
@@ -79,8 +83,8 @@ pub const FAMILIES: &[Family] = &[
     ),
     by_group(
         ["formal_power_<group>", "formal power of <group>"],
-        "Share of power that the rules give <group> over whole routes, weighted by the money asked for on each; proposers have a \
-         share where silence lets a proposal pass. For a run, the mean over its days.",
+        "Share of the power to get requests paid that the rules give <group>, as holders of seats and delegates; routes count by \
+         the money asked for on each. For a run, the mean over its days.",
         SHAPLEY,
         Value::Apart {
             run: |r, group| r.formal_power.mean(|power| power.by_group[group]),
@@ -93,6 +97,19 @@ pub const FAMILIES: &[Family] = &[
          <group> had stayed away.",
         COUNTERFACTUAL,
         Value::OfRun(|r, group| r.mean_per_closed_proposal(f64::from(r.groups.swung.of(group)))),
+    ),
+    by_group(
+        ["indirect_power_<group>", "indirect power of <group>"],
+        "Formal power of <group> if electors hold the seats that they fill and nobody delegates; without elections and \
+         delegation, the same as in office.",
+        SHAPLEY,
+        Value::OfRun(|r, group| r.formal_power.mean(|power| power.indirect_by_group[group])),
+    ),
+    by_group(
+        ["veto_share_<group>", "money that one of <group> can stop"],
+        "Largest share of the money asked for that one member of <group> can stop alone, in office or indirectly.",
+        "guides: power imbalances; veto players in the games of formal power",
+        Value::OfRun(|r, group| r.formal_power.mean(|power| power.veto_by_group[group])),
     ),
 ];
 
@@ -108,7 +125,7 @@ const fn by_group(
 
 /// Returns whether a metric is one of formal power, which [`Record::without_formal_power`] leaves without a value.
 pub fn is_formal_power(id: &str) -> bool {
-    id.starts_with(FORMAL_POWER)
+    FORMAL_POWER.iter().any(|start| id.starts_with(start))
 }
 
 /// Who gives the money and who holds power, as means over runs. Every command reports power through this type.
@@ -120,6 +137,8 @@ pub struct PowerBalance {
     pub top_member: Option<f64>,
     /// The dependence on the most important funder: `funder_dependence`.
     pub funder_dependence: Option<f64>,
+    /// Whether formal power is weighted by money. If no stream pays anything, each proposal counts once.
+    pub is_about_spending: bool,
 }
 
 /// One group in a [`PowerBalance`]. Shares are from 0 to 1, and `None` if no run has a value.
@@ -139,6 +158,10 @@ pub struct GroupBalance {
     pub decisions_swung: Option<f64>,
     /// `dependency_<group>`.
     pub dependence: Option<f64>,
+    /// `indirect_power_<group>`.
+    pub indirect_power: Option<f64>,
+    /// `veto_share_<group>`.
+    pub veto_share: Option<f64>,
 }
 
 impl GroupBalance {
@@ -161,11 +184,27 @@ impl PowerBalance {
     /// Collects the balance from the mean over runs of each metric, by id.
     pub fn new(scenario: &Scenario, mean: impl Fn(&str) -> Option<f64>) -> PowerBalance {
         let groups = scenario.groups.iter().enumerate().map(|(at, group)| {
-            let [money_given, formal_power, decisions_swung, dependence] = ids_of(&group.name).map(|id| mean(&id));
-            let (name, members) = (scenario.people(at), group.count);
-            GroupBalance { group: group.name.clone(), name, members, money_given, formal_power, decisions_swung, dependence }
+            let [money_given, formal_power, decisions_swung, dependence, indirect_power, veto_share] =
+                ids_of(&group.name).map(|id| mean(&id));
+            let (group, name, members) = (group.name.clone(), scenario.people(at), group.count);
+            GroupBalance {
+                group,
+                name,
+                members,
+                money_given,
+                formal_power,
+                decisions_swung,
+                dependence,
+                indirect_power,
+                veto_share,
+            }
         });
-        PowerBalance { groups: groups.collect(), top_member: mean(METRICS[0].id), funder_dependence: mean(METRICS[2].id) }
+        PowerBalance {
+            groups: groups.collect(),
+            top_member: mean(METRICS[0].id),
+            funder_dependence: mean(METRICS[2].id),
+            is_about_spending: asks_for_money(scenario),
+        }
     }
 
     /// Returns the group with most formal power; of equals, the first.
@@ -174,24 +213,40 @@ impl PowerBalance {
         measured.max_by(|one, other| one.1.total_cmp(&other.1)).map(|(group, _)| group)
     }
 
-    /// States in one sentence who holds most formal power.
+    /// Returns whether elections or delegation put power elsewhere than in office.
+    pub fn has_indirect_power(&self) -> bool {
+        let mut both = self.groups.iter().filter_map(|group| group.formal_power.zip(group.indirect_power));
+        both.any(|(formal, indirect)| (formal - indirect).abs() >= MIN_SHOWN_DIFFERENCE)
+    }
+
+    /// States in one sentence who holds most formal power, in office and indirectly.
     pub fn headline(&self) -> String {
         let Some((group, top)) = self.strongest().zip(self.top_member) else {
-            return "Formal power has no value: no proposal could pass in any run.".to_owned();
+            let what = if self.is_about_spending { "request for money" } else { "proposal" };
+            return format!("Formal power has no value: no {what} could pass in any run.");
         };
-        let share = whole_percent(group.formal_power.unwrap_or_default());
-        let s = if is_plural(&group.name) { "" } else { "s" };
+        let s = |group: &GroupBalance| if is_plural(&group.name) { "" } else { "s" };
+        let share = group.formal_power.unwrap_or_default();
         let money = group.money_given.filter(|given| *given > 0.0);
-        let gives = money.map_or_else(String::new, |given| format!(" give{s} {} of the money and", whole_percent(given)));
-        let holds = capital(&format!("the {}{gives} hold{s} {share} of the formal power", group.name));
-        match group.members > 1 {
-            true => format!("{holds}; the most powerful member holds {}.", whole_percent(top)),
-            false => format!("{holds}."),
+        let gives =
+            money.map_or_else(String::new, |given| format!(" give{} {} of the money and", s(group), whole_percent(given)));
+        let over = if self.is_about_spending { " over spending" } else { "" };
+        let mut text = format!("the {}{gives} hold{} {} of the formal power{over}", group.name, s(group), whole_percent(share));
+        let indirect = self.groups.iter().rev().filter_map(|other| Some((other, other.indirect_power?)));
+        let indirect = indirect.max_by(|one, other| one.1.total_cmp(&other.1)).filter(|_| self.has_indirect_power());
+        if let Some((other, share)) = indirect {
+            text += &format!("; indirectly, the {} hold{} {}", other.name, s(other), whole_percent(share));
         }
+        let is_top = |(group, share): (&GroupBalance, f64)| group.members <= 1 && share + MIN_SHOWN_DIFFERENCE > top;
+        if !is_top((group, share)) && !indirect.is_some_and(is_top) {
+            text += &format!("; the most powerful member holds {}", whole_percent(top));
+        }
+        capital(&text) + "."
     }
 }
 
-/// Returns the ids of a group's shares, in the order of [`PowerBalance::LABELS`].
-fn ids_of(group: &str) -> [String; 4] {
-    [&FAMILIES[0], &FAMILIES[1], &FAMILIES[2], super::by_group::DEPENDENCY].map(|family| family.column_id(group))
+/// Returns the ids of a group's shares, in the order of the fields of [`GroupBalance`].
+fn ids_of(group: &str) -> [String; 6] {
+    let families = [&FAMILIES[0], &FAMILIES[1], &FAMILIES[2], super::by_group::DEPENDENCY, &FAMILIES[3], &FAMILIES[4]];
+    families.map(|family| family.column_id(group))
 }

@@ -27,6 +27,7 @@ mod member_actions;
 mod minutes;
 mod names;
 mod narrator;
+mod power_scope;
 mod rule_summary;
 mod stage_outcome;
 mod stage_tally;
@@ -39,6 +40,7 @@ pub use event_grouping::{Moment, Strand, party as party_of, proposal as proposal
 pub use event_sentences::Scene;
 pub use names::Names;
 pub use narrator::{Focus, Teller};
+pub use power_scope::power_notes;
 pub use rule_summary::{admission, members, rules};
 pub use stage_outcome::told as ended;
 pub use stage_tally::{Tallies, Tally};

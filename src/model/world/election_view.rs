@@ -1,10 +1,25 @@
 //! What electors see of an election.
 
-use super::View;
+use super::{View, World};
 use folkmoot_base::rules::Weighting;
-use folkmoot_base::rules::election::Ballot;
+use folkmoot_base::rules::election::{Ballot, Election};
 use folkmoot_base::rules::weight::{Basis, Totals};
 use folkmoot_base::units::{BodyId, Money, PartyId, Weight};
+
+impl<'s> World<'s> {
+    /// Returns what each vote of an elector weighs in a regular election.
+    pub(crate) fn elector_weights<'w>(&'w self, election: &Election) -> impl Fn(PartyId) -> u64 + use<'w, 's> {
+        self.weigh_electors(election.weight, self.seats.members(election.by).filter(|party| self.parties.active[party.idx()]))
+    }
+
+    fn weigh_electors(&self, basis: Option<Basis>, electors: impl Iterator<Item = PartyId>) -> impl Fn(PartyId) -> u64 {
+        let holdings = move |party: PartyId| self.parties.holdings(party.idx(), self.scenario.per_hundredth);
+        let mut totals = Totals::default();
+        electors.filter(|_| basis.is_some()).for_each(|party| totals.add(&holdings(party)));
+        let weighting = basis.map(Weighting::by);
+        move |party| weighting.map_or(1, |weighting| weighting.uncapped(&holdings(party), &totals).0)
+    }
+}
 
 impl<'w> View<'w> {
     /// Number of chairs of an elected body, held or not.
@@ -61,12 +76,8 @@ impl<'w> View<'w> {
     /// What each vote of an elector of a body weighs.
     pub(crate) fn elector_weights(&self, body: BodyId) -> impl Fn(PartyId) -> u64 + 'w {
         let world = self.world;
-        let holdings = move |party: PartyId| world.parties.holdings(party.idx(), world.scenario.per_hundredth);
-        let weighting = world.scenario.bodies[body.idx()].elected.and_then(|elected| elected.weight).map(Weighting::by);
-        let weighting = weighting.filter(|_| world.co_opting_body(body).is_none());
-        let mut totals = Totals::default();
-        self.electors(body).filter(|_| weighting.is_some()).for_each(|party| totals.add(&holdings(party)));
-        move |party| weighting.map_or(1, |weighting| weighting.uncapped(&holdings(party), &totals).0)
+        let basis = world.scenario.bodies[body.idx()].elected.and_then(|elected| elected.weight);
+        world.weigh_electors(basis.filter(|_| world.co_opting_body(body).is_none()), self.electors(body))
     }
 
     /// How much electors distrust a candidate, 0 to 1. A discovered theft is not forgotten.

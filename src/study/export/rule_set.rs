@@ -44,16 +44,24 @@ impl RuleSetSummary {
                 formal_power: Some(summary.mean),
                 decisions_swung: None,
                 dependence: None,
+                indirect_power: metrics.get(&format!("indirect_power_{group}")).map(|summary| summary.mean),
+                veto_share: metrics.get(&format!("veto_share_{group}")).map(|summary| summary.mean),
             })
         };
         let top_member = metrics.get(Self::BALANCE).map(|summary| summary.mean);
-        let power = PowerBalance { groups: metrics.iter().filter_map(group).collect(), top_member, funder_dependence: None };
+        let power = PowerBalance {
+            groups: metrics.iter().filter_map(group).collect(),
+            top_member,
+            funder_dependence: None,
+            is_about_spending: false,
+        };
         RuleSetSummary { name: name.to_owned(), power, metrics }
     }
 
     /// Returns whether the plots of rule sets use a metric.
     pub fn uses(id: &str) -> bool {
-        let families = ["formal_power_", "swung_share_", "money_share_", "dependency_", "decisive_share_"];
+        let families =
+            ["formal_power_", "indirect_power_", "veto_share_", "swung_share_", "money_share_", "dependency_", "decisive_share_"];
         [Self::THROUGHPUT, Self::WAIT, "funder_dependence"].contains(&id) || families.iter().any(|family| id.starts_with(family))
     }
 

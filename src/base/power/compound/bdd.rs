@@ -39,7 +39,7 @@ impl Compound {
     /// By counting; `None` where that would take longer than seconds.
     pub(super) fn exact_power_table(&self, group_of: &[usize]) -> Option<PowerTable> {
         let mut bdd = Bdd::from_game(self)?;
-        let mut shapley = bdd.shapley(false);
+        let mut shapley = bdd.shapley();
         // The rarer outcome is counted: next to 1 a float has no digits for it.
         let mostly_carries = bdd.win_and_swings(|_| 0.5).0 > 0.5;
         bdd.leaf_win_probabilities.iter_mut().filter(|_| mostly_carries).for_each(|leaf| *leaf = 1.0 - *leaf);
@@ -69,11 +69,6 @@ impl Compound {
             parties: swings.iter().zip(&shapley).map(|(swings, shapley)| indices([swings / 2.0; 2], *swings, *shapley)).collect(),
             groups: (0..=*group_of.iter().max()?).map(of_group).collect(),
         })
-    }
-
-    /// The Shapley-Shubik index of each player; see [`Compound::quick_shapley`].
-    pub(super) fn exact_shapley(&self, needs_proposer: bool) -> Option<Vec<f64>> {
-        Some(Bdd::from_game(self)?.shapley(needs_proposer))
     }
 
     /// Where those who are `left` cannot change how a stage ends, a tally becomes the first that ends so.
@@ -134,11 +129,10 @@ impl Bdd {
         })
     }
 
-    /// Integrates the swings. A proposer who is needed has joined with probability `p`, which raises the degree by one.
-    fn shapley(&self, needs_proposer: bool) -> Vec<f64> {
+    /// Integrates the swings.
+    fn shapley(&self) -> Vec<f64> {
         let mut shapley = vec![0.0; self.layers.len()];
-        for (p, weight) in gauss_legendre((self.layers.len() + usize::from(needs_proposer)).div_ceil(2)) {
-            let weight = if needs_proposer { weight * p } else { weight };
+        for (p, weight) in gauss_legendre(self.layers.len().div_ceil(2)) {
             shapley.iter_mut().zip(self.win_and_swings(|_| p).1).for_each(|(sum, turns)| *sum += weight * turns);
         }
         shapley

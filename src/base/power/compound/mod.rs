@@ -14,13 +14,17 @@
 //! Shapley, "Simple Games: An Outline of the Descriptive Theory" (1962), compound games.
 
 mod bdd;
+mod judges;
 mod quick_shapley;
+mod request_game;
 mod sampling;
+mod shapley_table;
 mod smallest_coalition;
 mod stage_outcome;
 
 pub use quick_shapley::QuickShapley;
-pub use stage_outcome::{Assembly, Seating};
+pub use request_game::{ElectedSeats, RequestGame, Rights};
+pub use stage_outcome::{Assembly, Participants, Seating};
 
 use super::{Acts, Estimate, Method};
 use crate::dice::Stream;
@@ -87,7 +91,9 @@ pub struct PowerTable {
 struct CompoundBuilder<'r> {
     route: &'r Route,
     cost: Money,
-    assembly_for_stage: &'r mut dyn FnMut(StageId) -> Assembly,
+    participants: &'r mut dyn FnMut(StageId) -> Participants,
+    /// Whether a stage that is no voting game is passed by chance, instead of being an error.
+    approximates: bool,
     /// By stage, once it is entered.
     successor_by_stage: Vec<Option<Successor>>,
     stages: Vec<(GameStage, [Successor; 3])>,
@@ -112,8 +118,11 @@ impl CompoundBuilder<'_> {
         }
         // What comes back to a stage goes round for ever.
         self.successor_by_stage[stage.idx()] = Some(Successor::Failure);
-        let assembly = (self.assembly_for_stage)(stage);
-        let hurdle = GameStage::new(&self.route[stage.idx()], &assembly, self.n_counters, &mut self.contributions)?;
+        let (rule, participants) = (&self.route[stage.idx()], (self.participants)(stage));
+        let hurdle = match GameStage::new(rule, &participants, self.n_counters, &mut self.contributions) {
+            Err(_) if self.approximates => GameStage::by_chance(rule, &participants, self.n_counters, &mut self.contributions),
+            hurdle => hurdle?,
+        };
         self.n_counters = hurdle.counters.end;
         let mut next = [Successor::Failure; 3];
         for ending in hurdle.endings.iter().flatten() {
@@ -133,30 +142,46 @@ impl Compound {
     /// # Errors
     /// Why there is no game, as a clause: a rule on the way is none, or the outcome depends on nobody.
     pub fn of(route: &Route, cost: Money, assembly: &mut dyn FnMut(StageId) -> Assembly) -> Result<Compound, &'static str> {
-        let successor_by_stage = vec![None; route.len()];
-        let mut layup = CompoundBuilder {
-            route,
-            cost,
-            assembly_for_stage: assembly,
-            successor_by_stage,
-            stages: Vec::new(),
-            contributions: Vec::new(),
-            n_counters: 0,
-        };
-        let first_step = layup.add_step(begin(route, cost))?;
-        let mut contributions = layup.contributions;
-        contributions.sort_by_key(|(party, _)| *party);
-        let by_party = contributions.chunk_by(|one, next| one.0 == next.0);
-        let (parties, votes) =
-            by_party.map(|own| (own[0].0, own.iter().map(|(_, vote)| *vote).collect::<TallyContribution>())).unzip();
-        let mut game =
-            Compound { stages: layup.stages, first_step, parties, votes, full_tally: vec![Side::default(); layup.n_counters] };
-        game.full_tally = game.tally_players(0..game.parties.len());
+        Compound::of_participants(route, cost, &mut |stage| assembly(stage).into())
+    }
+
+    /// As [`Compound::of`], with judges and delegated votes.
+    #[doc(hidden)]
+    pub fn of_participants(
+        route: &Route,
+        cost: Money,
+        participants: &mut dyn FnMut(StageId) -> Participants,
+    ) -> Result<Compound, &'static str> {
+        let game = Compound::build(route, cost, false, participants)?;
         match [Acts::Carry, Acts::Stop].map(|acts| game.is_sure_to_succeed(acts, &game.full_tally)) {
             [false, _] => Err(Compound::NEVER),
             [_, false] => Err(Compound::ALWAYS),
             [true, true] => Ok(game),
         }
+    }
+
+    /// Walks the route. The outcome of what it returns may depend on nobody.
+    fn build(
+        route: &Route,
+        cost: Money,
+        approximates: bool,
+        participants: &mut dyn FnMut(StageId) -> Participants,
+    ) -> Result<Compound, &'static str> {
+        let mut builder = CompoundBuilder {
+            route,
+            cost,
+            participants,
+            approximates,
+            successor_by_stage: vec![None; route.len()],
+            stages: Vec::new(),
+            contributions: Vec::new(),
+            n_counters: 0,
+        };
+        let first_step = builder.add_step(begin(route, cost))?;
+        let (parties, votes) = votes_by_party(builder.contributions);
+        let mut full_tally = vec![Side::default(); builder.n_counters];
+        votes.iter().for_each(|votes| add_votes(&mut full_tally, votes, true));
+        Ok(Compound { stages: builder.stages, first_step, parties, votes, full_tally })
     }
 
     /// Why a route that accepts nothing is no game.
@@ -208,9 +233,7 @@ impl Compound {
 
     /// A player joins a tally, or leaves it.
     fn update_tally(&self, tally: &mut [Side], player: usize, joins: bool) {
-        for &(counter, vote) in &self.votes[player] {
-            tally[counter] = if joins { tally[counter] + vote } else { tally[counter] - vote };
-        }
+        add_votes(tally, &self.votes[player], joins);
     }
 
     /// Whether those of a tally are sure to have their way.
@@ -234,6 +257,42 @@ impl Compound {
         }
         from(self.first_step, &known)
     }
+}
+
+/// Returns the parties in order, and what each adds to a tally.
+fn votes_by_party(mut contributions: Vec<(PartyId, (usize, Side))>) -> (Vec<PartyId>, Vec<TallyContribution>) {
+    contributions.sort_by_key(|(party, _)| *party);
+    let by_party = contributions.chunk_by(|one, next| one.0 == next.0);
+    by_party.map(|own| (own[0].0, own.iter().map(|(_, vote)| *vote).collect::<TallyContribution>())).unzip()
+}
+
+/// Adds votes to a tally, or takes them away.
+fn add_votes(tally: &mut [Side], votes: &[(usize, Side)], joins: bool) {
+    for &(counter, vote) in votes {
+        tally[counter] = if joins { tally[counter] + vote } else { tally[counter] - vote };
+    }
+}
+
+/// Returns the place in an order of the player with whom the value of a tally rises above a bar, by bisection.
+fn pivotal_place(
+    votes: &[TallyContribution],
+    n_counters: usize,
+    value: &dyn Fn(&[Side]) -> f64,
+    mut order: &[usize],
+    bar: f64,
+) -> usize {
+    let (mut before, mut place) = (vec![Side::default(); n_counters], 0);
+    while order.len() > 1 {
+        let (early, late) = order.split_at(order.len() / 2);
+        let mut with = before.clone();
+        early.iter().for_each(|player| add_votes(&mut with, &votes[*player], true));
+        if value(&with) > bar {
+            order = early;
+        } else {
+            (order, before, place) = (late, with, place + early.len());
+        }
+    }
+    place
 }
 
 fn add_tallies(tally: &[Side], more: &[Side]) -> Vec<Side> {

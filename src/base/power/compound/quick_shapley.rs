@@ -1,14 +1,16 @@
-//! The Shapley-Shubik index of a compound game at a cost that every run can afford, with a share for the proposer if wanted.
-//!
-//! If members join at uniformly random times and the pivot joins at `t`, a proposer whose support is also needed is pivotal with
-//! probability `1 - t` (Owen 1972). The proposer therefore needs no place in the game.
+//! Shapley values and vetoes at a cost that every run can afford: counted over sets of interchangeable players where those are few,
+//! and otherwise estimated from a few orders of joining.
 
-use super::{Compound, TallyContribution};
+use super::shapley_table::{Class, count_shapley};
+use super::{Compound, RequestGame, TallyContribution, add_votes, pivotal_place};
 use crate::dice::{Key, Stream};
+use crate::rules::Side;
 
-/// A game is counted exactly up to this many players, and this many coalitions that differ in more than interchangeable players.
-const MAX_EXACT_PLAYERS: usize = 64;
+/// A game is counted if it has at most this many coalitions that differ in more than interchangeable players.
 const MAX_EXACT_COALITIONS: usize = 4096;
+
+/// So is a simple game with at most this many for each player, such as one large holder among many equal ones.
+const MAX_COALITIONS_PER_PLAYER: usize = 4;
 
 /// The least and the most orders that are drawn, and the players in all of them together between those bounds.
 const DRAWS: (usize, usize) = (2, 48);
@@ -28,31 +30,79 @@ pub struct QuickShapley {
 impl Compound {
     /// Counts a small game, and samples a few orders of a large one. With `needs_proposer`, nothing passes without one more player.
     pub fn quick_shapley(&self, needs_proposer: bool, stream: &mut Stream) -> QuickShapley {
-        let n = self.votes.len();
-        let class_of = self.first_equals();
-        let is_one_class = class_of.iter().all(|class| *class == 0);
+        let (mut found, _) = RequestGame::of_route(self, needs_proposer).power(stream);
+        found.shares.truncate(self.parties.len());
+        found.contenders.retain(|player| *player < self.parties.len());
+        found
+    }
+}
+
+impl RequestGame {
+    /// Returns each player's Shapley value, and whether it can stop the request alone.
+    pub fn power(&self, stream: &mut Stream) -> (QuickShapley, Vec<bool>) {
+        let (n, first_of) = (self.votes.len(), self.first_equals());
         let mut sizes = vec![0_usize; n];
-        class_of.iter().for_each(|class| sizes[*class] += 1);
-        let n_coalitions = sizes.iter().fold(1_usize, |product, size| product.saturating_mul(size + 1));
-        let is_small = n <= MAX_EXACT_PLAYERS && n_coalitions <= MAX_EXACT_COALITIONS;
+        first_of.iter().for_each(|first| sizes[*first] += 1);
+        let mut classes = Vec::from_iter((0..n).filter(|at| sizes[*at] > 0).map(|first| Class { first, size: sizes[first] }));
+        let mut stops = vec![false; n];
+        self.mark_vetoes(&classes, &self.full_tally(), &mut stops);
         let mut by_class = vec![0.0; n];
-        let exact = is_small.then(|| self.exact_shapley(needs_proposer)).flatten();
-        if let Some(shares) = &exact {
-            shares.iter().zip(&class_of).for_each(|(share, class)| by_class[*class] += share);
+        let is_exact = if let [only] = classes[..] {
+            by_class[only.first] = 1.0;
+            true
         } else {
-            let n_draws = if is_one_class { 1 } else { (PLAYERS_DRAWN / n).clamp(DRAWS.0, DRAWS.1) };
-            let mut order = class_of.clone();
-            for _ in 0..n_draws {
-                stream.shuffle(&mut order);
-                let place = self.pivotal_place(&order, stream.uniform());
-                let kept = if needs_proposer { (place + 1) as f64 / (n + 1) as f64 } else { 1.0 };
-                by_class[order[place]] += kept / n_draws as f64;
+            // Of those who have nothing but a right, only the first to join matters, however many they are.
+            let has_no_vote =
+                |at: &usize| self.votes[classes[*at].first].iter().all(|(counter, _)| self.rights.contains(counter));
+            let outsiders =
+                (0..classes.len()).filter(has_no_vote).max_by_key(|at| classes[*at].size).map(|at| classes.remove(at));
+            let is_small = self.is_small(&classes);
+            match is_small {
+                true => count_shapley(self, classes, outsiders, &mut by_class),
+                false => self.sample_shapley(&first_of, outsiders, stream, &mut by_class),
             }
+            is_small
+        };
+        let shares = first_of.iter().map(|first| by_class[*first] / sizes[*first] as f64).collect();
+        let contenders = if is_exact { (0..n).collect() } else { self.heaviest_players() };
+        (QuickShapley { shares, is_exact, contenders }, first_of.iter().map(|first| stops[*first]).collect())
+    }
+
+    fn is_small(&self, classes: &[Class]) -> bool {
+        let n_coalitions = classes.iter().fold(1_usize, |product, class| product.saturating_mul(class.size + 1));
+        let n_players: usize = classes.iter().map(|class| class.size).sum();
+        n_coalitions <= MAX_EXACT_COALITIONS || self.is_simple() && n_coalitions <= MAX_COALITIONS_PER_PLAYER * n_players
+    }
+
+    /// Marks the classes whose members can each stop the request. If several together cannot, none of them can.
+    fn mark_vetoes(&self, classes: &[Class], everybody: &[Side], stops: &mut [bool]) {
+        let mut others = everybody.to_vec();
+        classes.iter().for_each(|class| add_votes(&mut others, &self.votes[class.first], false));
+        match classes {
+            _ if self.value(&others) > 0.0 => {}
+            [] => {}
+            [only] => stops[only.first] = true,
+            _ => classes.chunks(classes.len().div_ceil(2)).for_each(|half| self.mark_vetoes(half, everybody, stops)),
         }
-        QuickShapley {
-            shares: class_of.iter().map(|class| by_class[*class] / sizes[*class] as f64).collect(),
-            is_exact: exact.is_some() || is_one_class && !needs_proposer,
-            contenders: if exact.is_some() { (0..n).collect() } else { self.heaviest_players() },
+    }
+
+    fn sample_shapley(&self, first_of: &[usize], outsiders: Option<Class>, stream: &mut Stream, by_class: &mut [f64]) {
+        let mut order =
+            Vec::from_iter(first_of.iter().copied().filter(|first| outsiders.is_none_or(|class| class.first != *first)));
+        let n = order.len();
+        let n_draws = (PLAYERS_DRAWN / n).clamp(DRAWS.0, DRAWS.1);
+        for _ in 0..n_draws {
+            stream.shuffle(&mut order);
+            let first_outsider = outsiders.map(|class| {
+                let place = (0..n).find(|place| stream.below(n - place + class.size) < class.size).unwrap_or(n);
+                order.insert(place, class.first);
+                place
+            });
+            let place = pivotal_place(&self.votes, self.n_counters, &|tally| self.value(tally), &order, stream.uniform());
+            by_class[order[place]] += 1.0 / n_draws as f64;
+            if let Some(place) = first_outsider {
+                order.remove(place);
+            }
         }
     }
 
@@ -77,13 +127,13 @@ impl Compound {
 
     /// Returns the heaviest player of each counter; of equals, the one with most seats and weight elsewhere.
     fn heaviest_players(&self) -> Vec<usize> {
-        let heaviest = |counter: usize| {
-            let rank = |(player, votes): (usize, &TallyContribution)| {
-                let (_, own) = votes.iter().find(|(at, _)| *at == counter)?;
-                Some((own.weight, votes.len(), votes.iter().map(|(_, side)| u128::from(side.weight.0)).sum::<u128>(), player))
-            };
-            self.votes.iter().enumerate().filter_map(rank).max().map(|(.., player)| player)
-        };
-        (0..self.full_tally.len()).filter_map(heaviest).collect()
+        let mut heaviest = vec![None; self.n_counters];
+        for (player, votes) in self.votes.iter().enumerate() {
+            let total: u128 = votes.iter().map(|(_, side)| u128::from(side.weight.0)).sum();
+            for (counter, own) in votes {
+                heaviest[*counter] = heaviest[*counter].max(Some((own.weight, votes.len(), total, player)));
+            }
+        }
+        heaviest.into_iter().flatten().map(|(.., player)| player).collect()
     }
 }

@@ -2,7 +2,7 @@
 //! group are pooled, so they get equal indices; a group has its own interval.
 
 use super::stage_outcome::PanelDraw;
-use super::{Compound, Indices, PowerTable, add_tallies, subtract_tallies};
+use super::{Compound, Indices, PowerTable, add_tallies, pivotal_place, subtract_tallies};
 use crate::dice::Stream;
 use crate::math;
 use crate::power::sampling::{Z_95, default_draw_count, wilson_estimate};
@@ -126,7 +126,8 @@ impl Compound {
                 sums.swing_share.add_sample(own, all);
             }
             stream.shuffle(&mut order);
-            let pivot = order[self.pivotal_place(&order, stream.uniform())];
+            let value = |tally: &[_]| self.win_prob(tally, PanelDraw::Fair);
+            let pivot = order[pivotal_place(&self.votes, self.full_tally.len(), &value, &order, stream.uniform())];
             equals[class_of[pivot]].n_pivots += 1.0;
             groups[group_of[pivot]].n_pivots += 1.0;
         }
@@ -136,20 +137,5 @@ impl Compound {
             parties: class_of.iter().map(|class| equals[*class].indices(classes[*class].len())).collect(),
             groups: groups.iter().map(|sums| sums.indices(1)).collect(),
         }
-    }
-
-    /// The place of the player with whom the chance of carrying rises above a bar, by bisection.
-    pub(super) fn pivotal_place(&self, mut order: &[usize], bar: f64) -> usize {
-        let (mut before, mut place) = (self.tally_players([]), 0);
-        while order.len() > 1 {
-            let (early, late) = order.split_at(order.len() / 2);
-            let with = add_tallies(&before, &self.tally_players(early.iter().copied()));
-            if self.win_prob(&with, PanelDraw::Fair) > bar {
-                order = early;
-            } else {
-                (order, before, place) = (late, with, place + early.len());
-            }
-        }
-        place
     }
 }

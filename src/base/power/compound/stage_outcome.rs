@@ -1,11 +1,16 @@
 //! The outcome of one stage of a compound game for a coalition. It calls the stage's rule, so no threshold is duplicated.
 
+use super::add_votes;
+use super::judges::Judges;
+use super::shapley_table::ln_choose;
 use crate::math;
 use crate::power::Seat;
 use crate::rules::election::Election;
 use crate::rules::quorum::least;
+use crate::rules::route::{Decider, Judge};
 use crate::rules::{Asks, Count, Ending, Facts, GroupFacts, Play, Side, Stage};
-use crate::units::{PartyId, Ticks, Weight};
+use crate::units::{PartyId, Ticks, Weight, share_of};
+use std::collections::BTreeMap;
 use std::ops::Range;
 
 /// Who sits in a stage.
@@ -15,6 +20,25 @@ pub struct Assembly {
     pub seats: Vec<(PartyId, Seat)>,
     /// How they come to have it.
     pub seating: Seating,
+}
+
+/// Everybody whose will counts in a stage.
+#[derive(Clone, Debug)]
+pub struct Participants {
+    /// Those who vote or object.
+    pub assembly: Assembly,
+    /// Those who judge objections unless they object themselves; `None` if every objection stands.
+    pub judges: Option<Vec<PartyId>>,
+    /// By seat, the number of members who have delegated to it; empty without delegation.
+    pub n_represented: Vec<u32>,
+    /// Weight that belongs to the electorate, but is lost in delegation.
+    pub lost: Weight,
+}
+
+impl From<Assembly> for Participants {
+    fn from(assembly: Assembly) -> Participants {
+        Participants { assembly, judges: None, n_represented: Vec::new(), lost: Weight(0) }
+    }
 }
 
 /// How a coalition comes by seats.
@@ -38,43 +62,53 @@ pub(super) enum PanelDraw {
 
 const UNEQUAL_SEATS_TEXT: &str = "the seats are not alike, so that it depends on who comes to sit on them";
 
+/// Who can dismiss an objection.
+#[derive(Clone, Debug, PartialEq)]
+enum Appeal {
+    Nobody,
+    Judges(Judges),
+    /// Those on the drawn or elected seats who do not object.
+    OtherSeats,
+}
+
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct GameStage {
     stage: Stage,
     seating: Seating,
-    /// Its part of a tally.
+    /// Its part of a tally: those who decide, then the judges.
     pub counters: Range<usize>,
     /// All who decide, by counter.
     electorate: Vec<Side>,
+    lost: Weight,
     counts_groups: bool,
+    appeal: Appeal,
+    /// Whether a coalition passes with a probability equal to its share of the weight.
+    pub is_by_chance: bool,
     pub n_players: u32,
     /// How it ends as support grows from nobody to all; `None` where it stays open.
     pub endings: Vec<Option<Ending>>,
 }
 
 impl GameStage {
-    /// Its counters begin at `first`; what each party adds to them is noted in `votes`.
+    /// Its counters begin at `first`; what each party adds to them is noted in `votes`, unless it fails.
     pub fn new(
         stage: &Stage,
-        assembly: &Assembly,
+        participants: &Participants,
         first: usize,
         votes: &mut Vec<(PartyId, (usize, Side))>,
     ) -> Result<GameStage, &'static str> {
-        let waits = stage.mechanism.asks() == Asks::Nothing;
+        let (assembly, waits) = (&participants.assembly, stage.mechanism.asks() == Asks::Nothing);
         let counts_groups = !waits && stage.mechanism.play()? != Play::Seats;
         let seats = if waits { &[][..] } else { &assembly.seats };
         let counter = |seat: &Seat| if counts_groups { seat.group } else { 0 };
+        let heads = |at: usize| 1 + participants.n_represented.get(at).unwrap_or(&0);
         let mut electorate = vec![Side::default(); seats.iter().map(|(_, seat)| counter(seat) + 1).max().unwrap_or(1)];
-        seats.iter().for_each(|(_, seat)| electorate[counter(seat)].add(seat.weight));
-        let mut hurdle = GameStage {
-            stage: stage.clone(),
-            seating: if seats.is_empty() { Seating::Own } else { assembly.seating.clone() },
-            counters: first..first + electorate.len(),
-            electorate,
-            counts_groups,
-            n_players: 0,
-            endings: Vec::new(),
-        };
+        for (at, (_, seat)) in seats.iter().enumerate() {
+            add_votes(&mut electorate, &[(counter(seat), Side { seats: heads(at), weight: seat.weight })], true);
+        }
+        let seating = if seats.is_empty() { Seating::Own } else { assembly.seating.clone() };
+        let mut hurdle =
+            GameStage { seating, lost: participants.lost, counts_groups, ..GameStage::plain(stage, electorate, first) };
         let [mut by_heads, mut by_weight] = hurdle.relevant_measures();
         let places = match &hurdle.seating {
             Seating::Own => None,
@@ -90,21 +124,79 @@ impl GameStage {
             hurdle.electorate[0] = Side { seats: places, weight: Weight(each.0.saturating_mul(places.into())) };
             (by_heads, by_weight) = (true, false);
         }
-        let mut note = |party: PartyId, counter: usize, weight: Weight| {
-            let vote = Side { seats: by_heads.into(), weight: if by_weight { weight } else { Weight(0) } };
-            votes.push((party, (first + counter, vote)));
+        let relevant = |weight: Weight| if by_weight { weight } else { Weight(0) };
+        let mut note = |party: PartyId, counter: usize, heads: u32, weight: Weight| {
+            votes.push((party, (first + counter, Side { seats: if by_heads { heads } else { 0 }, weight: relevant(weight) })));
             hurdle.n_players += 1;
         };
         match &hurdle.seating {
-            Seating::Own | Seating::Panel(_) => seats.iter().for_each(|(party, seat)| note(*party, counter(seat), seat.weight)),
-            Seating::Election(_, electors) => electors.iter().for_each(|party| note(*party, 0, Weight(0))),
+            Seating::Election(_, electors) => electors.iter().for_each(|party| note(*party, 0, 1, Weight(0))),
+            _ => seats.iter().enumerate().for_each(|(at, (party, seat))| note(*party, counter(seat), heads(at), seat.weight)),
         }
         let is_even = seats.iter().all(|(_, seat)| seat.weight == seats[0].1.weight);
         let all = sum_sides(&hurdle.electorate);
         let steps = if by_weight && !is_even { all.weight.0 } else { all.seats.into() };
         hurdle.endings =
             ending_breakpoints(steps, |step| hurdle.ending_at_share(step, steps)).into_iter().map(|(_, ending)| ending).collect();
+        if let Some(judges) = &participants.judges {
+            let objections = seats.iter().map(|(party, seat)| (*party, (counter(seat), relevant(seat.weight))));
+            hurdle.add_judges(judges, &objections.collect(), votes);
+        }
         Ok(hurdle)
+    }
+
+    /// As [`GameStage::new`], for a stage that is no voting game.
+    pub fn by_chance(
+        stage: &Stage,
+        participants: &Participants,
+        first: usize,
+        votes: &mut Vec<(PartyId, (usize, Side))>,
+    ) -> GameStage {
+        let mut all = Side::default();
+        for (party, seat) in &participants.assembly.seats {
+            all.add(seat.weight);
+            votes.push((*party, (first, Side { seats: 0, weight: seat.weight })));
+        }
+        let can_block = stage.mechanism.tempo(stage.at_meeting).soonest[Ending::Block as usize].is_some();
+        let endings = vec![Some(if can_block { Ending::Block } else { Ending::Lapse }), Some(Ending::Pass)];
+        GameStage { is_by_chance: true, n_players: all.seats, endings, ..GameStage::plain(stage, vec![all], first) }
+    }
+
+    fn plain(stage: &Stage, electorate: Vec<Side>, first: usize) -> GameStage {
+        GameStage {
+            stage: stage.clone(),
+            seating: Seating::Own,
+            counters: first..first + electorate.len(),
+            electorate,
+            lost: Weight(0),
+            counts_groups: false,
+            appeal: Appeal::Nobody,
+            is_by_chance: false,
+            n_players: 0,
+            endings: Vec::new(),
+        }
+    }
+
+    /// `objections` has the counter and the weight of everybody who may object.
+    fn add_judges(
+        &mut self,
+        members: &[PartyId],
+        objections: &BTreeMap<PartyId, (usize, Weight)>,
+        votes: &mut Vec<(PartyId, (usize, Side))>,
+    ) {
+        let is_own_body = match self.stage.judge {
+            Judge::Body(body) => self.stage.decider == Decider::Body(body),
+            Judge::OtherMembers | Judge::Nobody => true,
+        };
+        let holds_own_seat = self.seating == Seating::Own;
+        if is_own_body && !holds_own_seat {
+            self.appeal = Appeal::OtherSeats;
+            return;
+        }
+        let objection_of = |party| objections.get(&party).copied().filter(|_| holds_own_seat);
+        let judges = Judges::new(members, &objection_of, self.counters.end, votes);
+        self.counters.end += judges.n_counters();
+        self.appeal = Appeal::Judges(judges);
     }
 
     /// The probability that those of a tally carry from here on, given that after each ending.
@@ -114,26 +206,49 @@ impl GameStage {
             let lesser = &self.endings[..self.endings.iter().position(|ending| *ending == own).unwrap_or(1)];
             lesser.iter().chain([&own]).flatten().map(|ending| after[*ending as usize]).fold(0.0, f64::max)
         };
+        if self.is_by_chance {
+            let passes_in_silence = f64::from(self.stage.mechanism.asks() == Asks::Objection);
+            let share = share_of(tally[self.counters.start].weight.0 as f64, self.electorate[0].weight.0 as f64);
+            let floor = best(self.endings[0]);
+            return floor + share.unwrap_or(passes_in_silence) * (best(Some(Ending::Pass)) - floor);
+        }
         let (Seating::Panel(size), PanelDraw::Fair) = (&self.seating, lot) else { return best(self.ending(tally, lot)) };
         let heads = tally[self.counters.start].seats;
         let (fewest, most) = (size.saturating_sub(self.n_players - heads), heads.min(*size));
+        let ln_choose = |n: u32, k: u32| ln_choose(n as usize, k as usize);
         let ways = |drawn: u32| ln_choose(heads, drawn) + ln_choose(self.n_players - heads, size - drawn);
         let (floor, panels) = (best(self.ending(tally, PanelDraw::Worst)), ln_choose(self.n_players, *size));
-        let gain = |drawn: u32| best(self.ending_at_share(drawn.into(), (*size).into())) - floor;
+        let gain = |drawn: u32| best(self.ending_with_seats(tally, drawn, *size)) - floor;
         (floor + (fewest + 1..=most).map(|drawn| gain(drawn) * math::exp(ways(drawn) - panels)).sum::<f64>()).min(1.0)
     }
 
     /// How it ends with the full support of those of a tally; a panel is the best for them, or else the worst.
     pub fn ending(&self, tally: &[Side], lot: PanelDraw) -> Option<Ending> {
-        let own = &tally[self.counters.clone()];
-        let (heads, others) = (own[0].seats, self.n_players - own[0].seats);
+        let own = &tally[self.counters.start..][..self.electorate.len()];
+        let (heads, others) = (own[0].seats, self.n_players.saturating_sub(own[0].seats));
         let (seats, of) = match &self.seating {
-            Seating::Own => return self.ending_for_support(own),
+            Seating::Own => return self.after_judging(self.ending_for_support(own), tally, own),
             Seating::Panel(size) if lot == PanelDraw::Best => (heads.min(*size), *size),
             Seating::Panel(size) => (size.saturating_sub(others), *size),
             Seating::Election(election, _) => (election.seats_won(heads, others), election.seats),
         };
-        self.ending_at_share(seats.into(), of.into())
+        self.ending_with_seats(tally, seats, of)
+    }
+
+    /// How it ends if those of a tally come to hold so many of the equal seats.
+    fn ending_with_seats(&self, tally: &[Side], seats: u32, of: u32) -> Option<Ending> {
+        // For each of them, one opponent must judge instead of objecting.
+        let silent = if self.appeal == Appeal::OtherSeats { (2 * seats).min(of) } else { seats };
+        self.after_judging(self.ending_at_share(silent.into(), of.into()), tally, &[])
+    }
+
+    fn after_judging(&self, ending: Option<Ending>, tally: &[Side], in_favour: &[Side]) -> Option<Ending> {
+        let (Appeal::Judges(judges), Some(Ending::Block)) = (&self.appeal, ending) else { return ending };
+        // The search for the smallest coalition tries tallies that no coalition has.
+        let is_possible = |(some, all): (&Side, &Side)| some.seats <= all.seats && some.weight <= all.weight;
+        let is_blocked =
+            |silent: &[Side]| silent.iter().zip(&self.electorate).all(is_possible) && self.ending_for_support(silent) == ending;
+        if judges.uphold(tally, in_favour, &is_blocked) { ending } else { self.ending_for_support(&self.electorate) }
     }
 
     /// About how often the rule is asked for one chance.
@@ -173,7 +288,7 @@ impl GameStage {
             objections: if self.stage.mechanism.takes_vetoes() { whole.refusals } else { whole.objections },
             groups: &groups.collect::<Vec<GroupFacts>>(),
             tabled: self.stage.at_meeting,
-            ..Facts::all_spoken(whole.electorate)
+            ..Facts::all_spoken(Side { weight: whole.electorate.weight + self.lost, ..whole.electorate })
         })
     }
 }
@@ -189,9 +304,4 @@ fn ending_breakpoints(most: u64, ending: impl Fn(u64) -> Option<Ending>) -> Vec<
 
 fn sum_sides(sides: &[Side]) -> Side {
     sides.iter().fold(Side::default(), |sum, side| sum + *side)
-}
-
-fn ln_choose(n: u32, k: u32) -> f64 {
-    let [all, some, rest] = [n, k, n - k].map(|n| math::ln_gamma(f64::from(n) + 1.0));
-    all - some - rest
 }

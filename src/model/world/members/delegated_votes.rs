@@ -15,7 +15,7 @@ use crate::world::decisions::stage_state::DelegatedWeight;
 use folkmoot_base::dice::{Dice, Key, Purpose, Stream};
 use folkmoot_base::rules::delegation::liquid::{self, Passing};
 use folkmoot_base::rules::{Count, Side};
-use folkmoot_base::units::PartyId;
+use folkmoot_base::units::{KindId, PartyId};
 
 /// Whom each party trusts, by kind of decision; empty where that kind represents nobody.
 #[derive(Clone, Debug, Default)]
@@ -65,6 +65,11 @@ fn draw_delegates(
 }
 
 impl World<'_> {
+    /// Returns each party's delegate for a kind of decision; empty if that kind has no delegation.
+    pub(crate) fn delegates(&self, kind: KindId) -> &[Option<PartyId>] {
+        &self.delegates.by_kind[kind.idx()]
+    }
+
     /// Counts again where somebody who was spoken for may have left.
     pub(in crate::world) fn recount_delegated_votes(&mut self) {
         for at in 0..self.open_proposals.open().len() {

@@ -1,0 +1,231 @@
+//! The game of getting a request paid: a route, the right to propose, and the elections that fill the seats on the way.
+//!
+//! A coalition chooses its best proposer. Proposers who lose a seat by proposing therefore have a [`Compound`] of their own. An
+//! elected seat is a stand-in player, which joins every coalition that is sure to win it.
+
+use super::stage_outcome::PanelDraw;
+use super::{Compound, Participants, TallyContribution, add_votes, votes_by_party};
+use crate::rules::election::{Ballot, Election};
+use crate::rules::{Route, Side};
+use crate::units::{Money, PartyId, StageId, Weight};
+use std::borrow::Cow;
+use std::ops::Range;
+
+const ONE_HEAD: Side = Side { seats: 1, weight: Weight(0) };
+
+/// Who may make a request, and who fills which seats.
+#[derive(Clone, Debug, Default)]
+pub struct Rights {
+    /// Those who may propose and give up nothing by it, in order.
+    pub proposers: Vec<PartyId>,
+    /// Those who give up a vote or may not judge if they propose, in sets whose members have the same seats.
+    pub recused: Vec<Vec<PartyId>>,
+    /// Those who hold enough tokens to back a request; `None` if it needs no backing.
+    pub backers: Option<Vec<PartyId>>,
+    /// Each follows the one that elects its electors.
+    pub elections: Vec<ElectedSeats>,
+}
+
+/// Seats that belong to whoever wins them.
+#[derive(Clone, Debug)]
+pub struct ElectedSeats {
+    /// How they are filled.
+    pub rule: Election,
+    /// The electors, with weights above 0.
+    pub electors: Vec<(PartyId, Weight)>,
+    /// The stand-in player of each seat.
+    pub seats: Vec<PartyId>,
+}
+
+/// The probability with which each coalition gets a request paid while everybody else tries to stop it.
+#[derive(Clone, Debug, Default)]
+pub struct RequestGame {
+    /// The players, in order; stand-ins are not among them.
+    pub(super) parties: Vec<PartyId>,
+    /// By player.
+    pub(super) votes: Vec<TallyContribution>,
+    pub(super) n_counters: usize,
+    /// The counters that only say whether anybody in a coalition has a right.
+    pub(super) rights: Vec<usize>,
+    ways: Vec<Way>,
+    backing: Option<usize>,
+    elections: Vec<Contest>,
+}
+
+/// The route as one set of proposers finds it.
+#[derive(Clone, Debug)]
+struct Way {
+    game: Compound,
+    counters: Range<usize>,
+    /// The counter of its proposers; `None` if every coalition that can pass the route has one.
+    right: Option<usize>,
+    /// A tally counts all of the set alike. These are the votes that its proposer lacks, and those that it has instead.
+    proposer_votes: [TallyContribution; 2],
+}
+
+/// An election within a tally.
+#[derive(Clone, Debug)]
+struct Contest {
+    rule: Election,
+    counter: usize,
+    electorate: Side,
+    is_even: bool,
+    /// What each seat adds to a tally, lightest first.
+    seats: Vec<TallyContribution>,
+}
+
+/// What each party adds to one counter.
+type Contributions = Vec<(PartyId, (usize, Side))>;
+
+impl RequestGame {
+    /// Returns the game of a request of this cost; `None` if not even all together can get it paid.
+    ///
+    /// * `participants`: who takes part in a stage if this member proposes, or somebody who gives up nothing.
+    pub fn of(
+        route: &Route,
+        cost: Money,
+        rights: &Rights,
+        participants: &dyn Fn(StageId, Option<PartyId>) -> Participants,
+    ) -> Option<RequestGame> {
+        let route_for = |proposer| Compound::build(route, cost, true, &mut |stage| participants(stage, proposer)).ok();
+        let (mut game, mut contributions) = (RequestGame::default(), Vec::new());
+        if !rights.proposers.is_empty() {
+            let open = route_for(None)?;
+            let others = (0..open.parties.len()).filter(|player| rights.proposers.binary_search(&open.parties[*player]).is_err());
+            let matters = !rights.recused.is_empty() || open.win_prob(&open.tally_players(others), PanelDraw::Fair) > 0.0;
+            game.add_way(open, matters.then_some(&rights.proposers), false, &mut contributions);
+        }
+        for set in &rights.recused {
+            game.add_way(route_for(set.first().copied())?, Some(set), true, &mut contributions);
+        }
+        game.backing = rights.backers.as_ref().map(|backers| game.add_right(backers, &mut contributions));
+        rights.elections.iter().for_each(|election| game.add_election(election, &mut contributions));
+        (game.parties, game.votes) = votes_by_party(contributions);
+        game.separate_stand_ins(&rights.elections);
+        (game.value(&game.full_tally()) > 0.0).then_some(game)
+    }
+
+    /// Returns the game of a route, with one more player who must propose if that is wanted. That player is the last.
+    pub(super) fn of_route(route: &Compound, needs_proposer: bool) -> RequestGame {
+        let (mut game, mut contributions) = (RequestGame::default(), Vec::new());
+        game.add_way(route.clone(), needs_proposer.then_some(&[PartyId(u32::MAX)]), false, &mut contributions);
+        (game.parties, game.votes) = votes_by_party(contributions);
+        game
+    }
+
+    fn add_way(&mut self, mut game: Compound, proposers: Option<&[PartyId]>, is_recused: bool, into: &mut Contributions) {
+        let counters = self.n_counters..self.n_counters + game.full_tally.len();
+        let (parties, votes) = (std::mem::take(&mut game.parties), std::mem::take(&mut game.votes));
+        let votes_of = |party: &PartyId| parties.binary_search(party).map(|at| votes[at].clone()).unwrap_or_default();
+        let mut players = Vec::from_iter(parties.iter().copied().zip(&votes));
+        let mut proposer_votes: [TallyContribution; 2] = Default::default();
+        if let Some([proposer, fellow, ..]) = proposers.filter(|_| is_recused) {
+            proposer_votes = [fellow, proposer].map(votes_of);
+            players.retain(|(party, _)| party != proposer);
+            players.push((*proposer, &proposer_votes[0]));
+        }
+        for (party, votes) in players {
+            into.extend(votes.iter().map(|(counter, side)| (party, (counters.start + counter, *side))));
+        }
+        self.n_counters = counters.end;
+        let right = proposers.map(|proposers| self.add_right(proposers, into));
+        self.ways.push(Way { game, counters, right, proposer_votes });
+    }
+
+    fn add_right(&mut self, holders: &[PartyId], into: &mut Contributions) -> usize {
+        let counter = self.n_counters;
+        into.extend(holders.iter().map(|party| (*party, (counter, ONE_HEAD))));
+        self.rights.push(counter);
+        self.n_counters += 1;
+        counter
+    }
+
+    fn add_election(&mut self, election: &ElectedSeats, into: &mut Contributions) {
+        let (counter, mut electorate) = (self.n_counters, Side::default());
+        for &(party, weight) in &election.electors {
+            electorate.add(weight);
+            into.push((party, (counter, Side { seats: 1, weight })));
+        }
+        let rule = Election { seats: election.seats.len() as u32, ..election.rule };
+        let is_even = election.electors.is_sorted_by(|one, next| one.1 == next.1);
+        self.elections.push(Contest { rule, counter, electorate, is_even, seats: Vec::new() });
+        self.n_counters += 1;
+    }
+
+    /// Moves the votes of the stand-ins, whose ids follow those of all members, to their elections.
+    fn separate_stand_ins(&mut self, elections: &[ElectedSeats]) {
+        let Some(first) = elections.iter().flat_map(|election| &election.seats).min() else { return };
+        for (contest, election) in self.elections.iter_mut().zip(elections) {
+            let votes_of = |seat| self.parties.binary_search(seat).map(|at| self.votes[at].clone()).unwrap_or_default();
+            contest.seats = election.seats.iter().map(votes_of).collect();
+            // A coalition that wins only some seats cannot count on the better ones.
+            contest
+                .seats
+                .sort_by_key(|votes| (votes.len(), votes.iter().map(|(_, side)| u128::from(side.weight.0)).sum::<u128>()));
+        }
+        let n_members = self.parties.partition_point(|party| party < first);
+        self.parties.truncate(n_members);
+        self.votes.truncate(n_members);
+    }
+
+    /// Returns the players, in order.
+    pub fn parties(&self) -> &[PartyId] {
+        &self.parties
+    }
+
+    /// Returns whether a stage is no voting game, or unequal electors have one vote each for several seats.
+    pub fn is_approximate(&self) -> bool {
+        let is_rough = |contest: &Contest| !contest.is_even && contest.rule.ballot == Ballot::Single && contest.rule.seats > 1;
+        self.elections.iter().any(is_rough)
+            || self.ways.iter().flat_map(|way| &way.game.stages).any(|(stage, _)| stage.is_by_chance)
+    }
+
+    /// Returns whether every coalition is sure to win or sure to lose.
+    pub(super) fn is_simple(&self) -> bool {
+        self.ways.iter().flat_map(|way| &way.game.stages).all(|(stage, _)| !stage.is_by_chance && stage.n_questions() == 1)
+    }
+
+    pub(super) fn full_tally(&self) -> Vec<Side> {
+        let mut tally = vec![Side::default(); self.n_counters];
+        self.votes.iter().for_each(|votes| add_votes(&mut tally, votes, true));
+        tally
+    }
+
+    /// Returns the probability that those of a tally get the request paid.
+    pub(super) fn value(&self, tally: &[Side]) -> f64 {
+        let mut tally = Cow::Borrowed(tally);
+        for contest in &self.elections {
+            let n_won = contest.seats_won(tally[contest.counter]) as usize;
+            contest.seats[..n_won].iter().for_each(|votes| add_votes(tally.to_mut(), votes, true));
+        }
+        let has = |right: Option<usize>| right.is_none_or(|counter| tally[counter].seats > 0);
+        let open = self.ways.iter().filter(|way| has(way.right) && has(self.backing));
+        open.fold(0.0, |best, way| if best < 1.0 { way.value(&tally).max(best) } else { best })
+    }
+}
+
+impl Way {
+    fn value(&self, tally: &[Side]) -> f64 {
+        let (mut own, [lacks, has]) = (Cow::Borrowed(&tally[self.counters.clone()]), &self.proposer_votes);
+        if lacks != has {
+            add_votes(own.to_mut(), lacks, false);
+            add_votes(own.to_mut(), has, true);
+        }
+        self.game.win_prob(&own, PanelDraw::Fair)
+    }
+}
+
+impl Contest {
+    fn seats_won(&self, own: Side) -> u32 {
+        let others = self.electorate - own;
+        if self.is_even {
+            return self.rule.seats_won(own.seats, others.seats);
+        }
+        let by_weight = self.rule.seats_won_by_weight(own.weight.0, others.weight.0);
+        match self.rule.ballot {
+            // Nobody on either side can split a vote.
+            Ballot::Single => by_weight.max(self.rule.seats.saturating_sub(others.seats)).min(own.seats),
+            Ballot::Block | Ballot::Ranked => by_weight,
+        }
+    }
+}

@@ -1,0 +1,174 @@
+//! Builds the game of getting one request paid: who may propose it, and who plays each seat on its route.
+
+use super::delegation::delegate_votes;
+use super::proposal_case::ProposalCase;
+use super::stand_ins::{Place, StandIns};
+use super::without_casting_vote;
+use folkmoot_base::power::{Assembly, Participants, RequestGame, Rights, Seat, Seating};
+use folkmoot_base::rules::{Next, Play, Stage};
+use folkmoot_base::units::{BodyId, PartyId, StageId, Weight};
+use std::collections::BTreeMap;
+
+/// With more kinds of recused proposers than this, a coalition has one whose seat hardly counts, and recusal is left out.
+const MAX_RECUSED_SETS: usize = 32;
+
+/// Which of the two games is played.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Seen {
+    /// Holders of seats and delegates play.
+    InOffice,
+    /// Electors play, and every holder has its own votes.
+    Indirectly,
+}
+
+/// What tells a proposer from others in one stage.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Role {
+    Voter {
+        group: usize,
+        weight: Weight,
+        n_represented: u32,
+    },
+    Judge,
+    /// Its recusal moves the votes of others.
+    Unique(PartyId),
+}
+
+/// A request in one of the two games.
+pub(super) struct Request<'c> {
+    case: &'c ProposalCase<'c>,
+    seen: Seen,
+    stand_ins: StandIns,
+}
+
+impl<'c> Request<'c> {
+    pub fn new(case: &'c ProposalCase<'c>, seen: Seen) -> Request<'c> {
+        let mut stand_ins = StandIns::default();
+        bodies(case).filter(|_| seen == Seen::Indirectly).for_each(|body| stand_ins.add(case.world, body));
+        Request { case, seen, stand_ins }
+    }
+
+    /// Returns whether the two games of a case can differ.
+    pub fn has_representatives(case: &ProposalCase) -> bool {
+        let delegates = stages(case).any(|(_, stage)| stage.mechanism.delegation().is_some());
+        delegates || bodies(case).any(|body| case.scenario.bodies[body.idx()].elected.is_some())
+    }
+
+    /// Returns the game, and whether it is approximate; `None` if nobody can get the request paid.
+    pub fn game(&self) -> Option<(RequestGame, bool)> {
+        let (case, parties) = (self.case, self.case.world.parties());
+        let admission = &case.scenario.kinds[case.source().kind.idx()].admission;
+        let members = || (0..parties.active().len()).filter(|p| parties.active()[*p]).map(PartyId::at);
+        let mut proposers = match admission.brought_by[..] {
+            [] => members().collect(),
+            _ => Vec::from_iter(admission.brought_by.iter().flat_map(|body| self.players(*body))),
+        };
+        proposers.sort_unstable();
+        proposers.dedup();
+        let mut recused = self.recused_sets(&proposers);
+        let ignores_recusal = recused.len() > MAX_RECUSED_SETS;
+        if ignores_recusal {
+            recused.clear();
+        }
+        proposers.retain(|party| recused.iter().all(|set| set.binary_search(party).is_err()));
+        let backers = admission.holding.map(|least| members().filter(|party| parties.tokens()[party.idx()] >= least).collect());
+        let rights = Rights { proposers, recused, backers, elections: self.stand_ins.elections.clone() };
+        let game = RequestGame::of(case.route, case.cost_band.cost(), &rights, &|id, proposer| self.participants(id, proposer))?;
+        let is_approximate = ignores_recusal || game.is_approximate();
+        Some((game, is_approximate))
+    }
+
+    /// Returns who plays the seats of a body.
+    fn players(&self, body: BodyId) -> Vec<PartyId> {
+        match self.stand_ins.places(body) {
+            Some(places) => places.iter().map(|place| place.player).collect(),
+            None => self.case.active_members(body),
+        }
+    }
+
+    fn participants(&self, id: StageId, proposer: Option<PartyId>) -> Participants {
+        let (case, stage) = (self.case, &self.case.route[id.idx()]);
+        let mut seats = self.seats(id);
+        let mut judges = case.judging_body(id).map(|body| case.able_to_judge(id, self.players(body), &seats));
+        judges.iter_mut().for_each(|judges| judges.retain(|party| Some(*party) != proposer));
+        seats.retain(|(party, _)| !stage.recuses_proposer || Some(*party) != proposer);
+        let seating = case.seating(id, seats.len());
+        let rule = stage.mechanism.delegation().filter(|_| self.seen == Seen::InOffice && seating == Seating::Own);
+        let mut participants = Participants { judges, ..Assembly { seats, seating }.into() };
+        if let Some(rule) = rule {
+            delegate_votes(&mut participants, rule, case.world.delegates(case.source().kind));
+        }
+        participants
+    }
+
+    /// Returns the seats of a stage with their players, before anybody proposes or delegates.
+    fn seats(&self, id: StageId) -> Vec<(PartyId, Seat)> {
+        let (case, stage) = (self.case, &self.case.route[id.idx()]);
+        let mut seats = case.assembly(id, false).seats;
+        let Some((body, places)) = case.deciding_body(id).and_then(|body| Some((body, self.stand_ins.places(body)?))) else {
+            return seats;
+        };
+        for (party, _) in &mut seats {
+            *party = places.binary_search_by_key(party, |place| place.member).map_or(*party, |at| places[at].player);
+        }
+        // Electors can fill a vacant seat, and it then weighs as much as the lightest.
+        let weight = seats.iter().map(|(_, seat)| without_casting_vote(stage, seat.weight)).min().unwrap_or(Weight::ONE);
+        let seat_of = |place: &Place| {
+            let own = case.world.parties().group()[place.member.idx()];
+            let group = case.world.seats().runs(body).iter().position(|run| run.group == own.idx())?;
+            (!case.scenario.is_group_recused(stage, own, case.proposal_source)).then_some((place.player, Seat { group, weight }))
+        };
+        let room = if stage.mechanism.is_alone() { usize::from(seats.is_empty()) } else { usize::MAX };
+        seats.extend(places.iter().filter(|place| place.is_vacant).filter_map(seat_of).take(room));
+        seats
+    }
+
+    /// Returns the proposers who lose a vote or may not judge, in ordered sets of those with the same roles.
+    fn recused_sets(&self, proposers: &[PartyId]) -> Vec<Vec<PartyId>> {
+        let case = self.case;
+        let has_conflicts = stages(case).any(|(id, stage)| stage.recuses_proposer || case.judging_body(id).is_some());
+        if !has_conflicts || case.source().is_motion {
+            return Vec::new();
+        }
+        let mut roles: BTreeMap<PartyId, (bool, Vec<(StageId, Role)>)> = BTreeMap::new();
+        for (id, stage) in stages(case) {
+            let mut note = |party: PartyId, role: Role, is_lost: bool| {
+                if proposers.binary_search(&party).is_ok() {
+                    let (is_recused, all) = roles.entry(party).or_default();
+                    *is_recused |= is_lost;
+                    all.push((id, role));
+                }
+            };
+            let Participants { assembly, judges, n_represented, .. } = self.participants(id, None);
+            let counts_groups = stage.mechanism.play().is_ok_and(|play| play != Play::Seats);
+            for (at, (party, seat)) in assembly.seats.iter().enumerate() {
+                let (group, n_represented) = (if counts_groups { seat.group } else { 0 }, *n_represented.get(at).unwrap_or(&0));
+                note(*party, Role::Voter { group, weight: seat.weight, n_represented }, stage.recuses_proposer);
+            }
+            judges.into_iter().flatten().for_each(|party| note(party, Role::Judge, true));
+            if stage.recuses_proposer && n_represented.iter().any(|n| *n > 0) {
+                self.seats(id).into_iter().for_each(|(party, _)| note(party, Role::Unique(party), true));
+            }
+        }
+        let mut sets: BTreeMap<Vec<(StageId, Role)>, Vec<PartyId>> = BTreeMap::new();
+        for (party, (_, all)) in roles.into_iter().filter(|(_, (is_recused, _))| *is_recused) {
+            sets.entry(all).or_default().push(party);
+        }
+        sets.into_values().collect()
+    }
+}
+
+/// Returns the stages that a request may enter.
+fn stages<'c>(case: &'c ProposalCase) -> impl Iterator<Item = (StageId, &'c Stage)> {
+    let leads_to = |id, from: &Stage| [from.on_pass, from.on_block, from.on_lapse].contains(&Next::Escalate(id));
+    let may_apply = move |(id, stage): &(StageId, &Stage)| {
+        stage.guard.holds(case.cost_band.cost()) || case.route.iter().any(|from| leads_to(*id, from))
+    };
+    (0..).map(StageId::at).zip(case.route).filter(may_apply)
+}
+
+/// Returns the bodies that may propose, decide or judge.
+fn bodies<'c>(case: &'c ProposalCase) -> impl Iterator<Item = BodyId> + 'c {
+    let on_the_way = stages(case).flat_map(|(id, _)| [case.deciding_body(id), case.judging_body(id)]).flatten();
+    on_the_way.chain(case.scenario.kinds[case.source().kind.idx()].admission.brought_by.iter().copied())
+}

@@ -1,0 +1,57 @@
+//! Formal power is about spending, and the output says who holds the rest.
+
+use super::{parse, text};
+use crate::cli::{Place, code, stderr, stdout};
+use folkmoot::story::power_notes;
+
+const MOTIONS: &str = "proposals.motions = { body = 'b', kind = 'policy', arrivals = '1 per day', size = 1 }\n\
+    decisions.policy.route = [{ name = 'vote', vote = { body = 'b', period = '1 day' } }]\n\
+    names = { a = 'office', b = 'assembly' }\n";
+
+fn club(rest: &str, route: &str) -> String {
+    text(&[("treasurer", 1, "ab", ""), ("members", 8, "b", "")], &[route], rest)
+}
+
+fn amendment(stage: &str) -> String {
+    format!(
+        "decisions.charter.route = [{{ name = 'only', {stage} }}]\n\
+         changes.reform = {{ proposed = {{ body = 'b', kind = 'charter' }}, at = '1 day', set = {{ 'people.members.attention' = 2 }} }}\n"
+    )
+}
+
+#[test]
+fn an_assembly_with_a_treasurer_does_not_read_as_ruled_by_it() {
+    let place = Place::new().with_plots("none");
+    let rest = MOTIONS.to_owned() + &amendment("vote = { body = 'b', period = '1 day' }");
+    std::fs::write(place.path("club.toml"), club(&rest, "executive = { body = 'a' }")).expect("it can be written");
+    for args in [
+        &["run", "club.toml", "--replicates", "2"][..],
+        &["power", "club.toml", "--replicates", "2"],
+        &["brief", "club.toml", "--with", "twin:title='Twin'", "--quick", "--trials", "20"],
+    ] {
+        let done = place.folkmoot(args);
+        assert_eq!(code(&done), 0, "{}", stderr(&done));
+        let said = Vec::from_iter(stdout(&done).split_whitespace().map(str::to_owned)).join(" ").replace('\u{a0}', " ");
+        for claim in [
+            "Formal power is about spending.",
+            "In policy decisions, the members hold 89 %.",
+            "In changing the rules, the members hold 89 %.",
+        ] {
+            assert!(said.contains(claim), "{args:?} lacks `{claim}`: {said}");
+        }
+    }
+}
+
+#[test]
+fn kinds_with_the_same_holders_need_no_note() {
+    assert_eq!(power_notes(&parse(&club(MOTIONS, "vote = { body = 'b', period = '1 day' }"))), [""; 0]);
+}
+
+#[test]
+fn rules_that_are_easier_to_change_than_to_spend_under_are_pointed_out() {
+    let vote = "vote = { body = 'b', period = '1 day' }";
+    let notes = |stage| power_notes(&parse(&club(&amendment(stage), vote))).join(" ");
+    let shortcut = "It takes five members to pass most spending, but only one member to change the rules.";
+    assert!(notes("executive = { body = 'a' }").ends_with(shortcut), "{}", notes("executive = { body = 'a' }"));
+    assert_eq!(notes(vote), "");
+}
