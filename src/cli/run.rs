@@ -4,7 +4,7 @@ use super::command_line::{Line, file_name};
 use super::progress::Bar;
 use super::run_options::{self, STOP, WorkArgs};
 use super::scenario::{self, EditOptions};
-use super::{EXIT_CODES, Failure, Output, run_text};
+use super::{EXIT_CODES, Failure, Output, run_summary, run_text};
 use crate::experiment::{BESIDE, Conclusion, RunRequest, conduct};
 use crate::report::RunReport;
 use crate::runs::Identity;
@@ -28,18 +28,20 @@ meaning of every column), the scenario with all defaults written out, plots and 
 scenario, seed and number of runs always give the same bytes, regardless of threads, interruptions
 and the order of execution.
 
-The summary starts with who holds power and how fast decisions are taken. It ends with a table of
-what each stage did, by kind of decision; stages.csv has the totals over all runs. A member or group
-is decisive in a stage if the outcome would have been different without them.
+The summary fits one screen: who holds power, how much gets done, and what an attack costs. --all
+adds every metric and what each stage did; stages.csv has the totals over all runs. A member or
+group is decisive in a stage if the outcome would have been different without them.
 
 If the scenario names the rule that its question is about, as in
 `without = \"decisions.operational.route.review\"`, each run is repeated without that rule, using
 the same random numbers. The summary then states the rule's effect, and without.csv lists the
-differences by metric. If `without` names only changes, as in `without = \"changes.need_shifts\"`,
-the summary and recovery.csv also give the time to recover from them.
+differences by metric. With an adversary, the effect with nobody dishonest comes first; it is in
+without_honest.csv. If `without` names only changes, as in `without = \"changes.need_shifts\"`,
+recovery.csv and --all also give the time to recover from them.
 
-With --json: {scenario, seed, replicates, model_version, runs_failed, stands_out,
-  power_balance: {groups: [{group, money_given, formal_power, decisions_swung, dependence}], ...},
+With --json: {scenario, seed, replicates, model_version, runs_failed, stands_out, power_notes,
+  power_balance: {groups: [{group, money_given, formal_power, indirect_power, veto_share,
+    decisions_swung, dependence}], ...},
   stages: [{the columns of stages.csv}],
   timeline: [{change, share_of_runs, median_day, day_range}] if there are changes,
   recovery: [{the columns of recovery.csv}] if `without` names only changes,
@@ -64,7 +66,7 @@ pub struct Args {
     sets: EditOptions,
     #[command(flatten)]
     running: WorkArgs,
-    /// Print all organisation-wide metrics, not only the headline ones
+    /// Print all organisation-wide metrics and what each stage did, instead of the summary
     #[arg(long)]
     all: bool,
     /// Print one JSON object instead of text
@@ -83,8 +85,8 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let command = reproducing_command(args, &file_name(&args.scenario), &scenario, replicates).0;
     let request = RunRequest { scenario: &scenario, replicates, how: args.running.how(&command, &out) };
     run_options::install_handlers();
-    let beside = if scenario.without.is_empty() { 0 } else { replicates.min(BESIDE) };
-    let mut bar = Bar::new(replicates + beside);
+    let n_repeats = u64::from(!scenario.without.is_empty()) + u64::from(scenario.studies_rule_under_attack());
+    let mut bar = Bar::new(replicates + n_repeats * replicates.min(BESIDE));
     let ended = conduct(&request, &STOP, &mut |progress| bar.update(progress));
     bar.end(|_| Identity::of(&scenario.resolved).point, &out);
     let (finished, already) = match ended? {
@@ -98,7 +100,11 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     };
     let again = reproducing_command(args, &args.scenario.to_string_lossy(), &scenario, replicates).out(args.out.as_deref()).0;
     let report = RunReport::new(&scenario, &finished);
-    Output::new(args.json, || run_text::render(&report, &scenario, &again, args.all), || &report).print()?;
+    let text = || match args.all {
+        true => run_text::render(&report, &scenario, &again),
+        false => run_summary::render(&report, &scenario, &out, &again),
+    };
+    Output::new(args.json, text, || &report).print()?;
     run_options::report_completion(&out, already, &finished.runs, finished.undrawn)
 }
 

@@ -6,6 +6,7 @@ use crate::metrics::{Milestone, PowerBalance, StageTotals, timeline};
 use crate::runs::MODEL_VERSION;
 use crate::scenario::Scenario;
 use crate::stats::Summary;
+use crate::story::power_notes;
 use serde::Serialize;
 
 /// The results of one scenario over many runs.
@@ -40,6 +41,8 @@ pub struct RunReport<'a> {
     /// The complete results. Not serialised.
     #[serde(skip)]
     pub results: &'a RunResults,
+    /// What formal power leaves out, as sentences: see [`power_notes`].
+    pub power_notes: Vec<String>,
 }
 
 impl<'a> RunReport<'a> {
@@ -60,6 +63,7 @@ impl<'a> RunReport<'a> {
             recovery: &results.recovery,
             power_balance: PowerBalance::new(scenario, |id| Some(summary(id)?.mean)),
             results,
+            power_notes: power_notes(scenario),
         }
     }
 }

@@ -32,8 +32,11 @@ pub fn render(report: &CompareReport, all: bool) -> String {
         text += &format!("{failed} runs of {} failed and are not counted.\n", variant.label);
     }
     for (letter, balance) in ('A'..).zip(&report.comparison.balances) {
-        text +=
-            &format!("\nPower in {letter}\n{}{}", balance_text::render_headline(balance), balance_text::render_table(balance));
+        text += &format!(
+            "\nPower in {letter}\n{}{}",
+            balance_text::render_headline(balance),
+            balance_text::render_table(balance, false, balance_text::MAX_GROUPS)
+        );
     }
     for pair in &report.comparison.pairs {
         text += &pair_section(report, pair, all);

@@ -44,13 +44,17 @@ fn describe_finding(scenario: &Scenario, routes: &[RoutePower]) -> Option<String
 /// Renders a scenario's report: the main finding, each route, each stage, and what each change alters.
 pub fn render_report(scenario: &Scenario, report: &PowerReport) -> String {
     let mut text = report.power_balance.as_ref().map(balance_text::render_headline).unwrap_or_default();
+    text += &balance_text::render_notes(&report.power_notes, "");
     text.extend(describe_finding(scenario, &report.whole_way));
     text.extend(report.whole_way.iter().filter_map(|route| describe_amendment(scenario, route)));
     text += &format!("{}\n{}\n", scenario.name, scenario.question);
     text += &match &report.power_balance {
         Some(balance) => {
             let runs = count(report.replicates as usize, "run", "runs");
-            let (table, legend) = (balance_text::render_table(balance), wrapped(balance_text::LEGEND, ""));
+            let (table, legend) = (
+                balance_text::render_table(balance, true, balance_text::MAX_GROUPS),
+                wrapped(&balance_text::legend(balance, true), ""),
+            );
             let attack = balance_text::render_attack_notice(scenario);
             format!("\nBALANCE OF POWER\nMeans of {runs}, seed {}.\n{attack}{table}{legend}\n", scenario.seed)
         }

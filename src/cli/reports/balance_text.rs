@@ -8,12 +8,31 @@ use crate::story::plan_in_words;
 use crate::text::message_line;
 use folkmoot_base::format::whole_percent;
 
-const MAX_ROWS: usize = 15;
+/// The most groups in a table.
+pub const MAX_GROUPS: usize = 15;
 
-/// What the columns mean.
-pub const LEGEND: &str = "Formal power is what the rules give a group, weighted by the money that takes each route. A group swings a \
-    decision that would have gone differently without it. Dependence is the share of planned spending that would be unfunded if the \
-    group's largest funder left.";
+/// Says what the columns mean.
+pub fn legend(balance: &PowerBalance, with_reserves: bool) -> String {
+    let (power, stopped) =
+        if balance.is_about_spending { ("get a request paid", "money") } else { ("pass a proposal", "proposals") };
+    let mut text = format!("Formal power: the say that the rules give in who can {power}.");
+    if balance.has_indirect_power() {
+        text += " Indirect power: the same if electors hold the seats that they fill, and nobody delegates.";
+    }
+    text += &format!(
+        " Can stop alone: the share of the {stopped} that one member can block. Decisions swung: those that would have gone \
+         differently without the group."
+    );
+    if with_reserves {
+        text += " Dependence is the share of planned spending that would be unfunded if the group's largest funder left.";
+    }
+    text
+}
+
+/// Renders the notes on what formal power leaves out, as one paragraph.
+pub fn render_notes(notes: &[String], margin: &str) -> String {
+    if notes.is_empty() { String::new() } else { wrapped(&message_line(&notes.join(" ")), margin) }
+}
 
 /// Renders the sentence on who holds most formal power.
 pub fn render_headline(balance: &PowerBalance) -> String {
@@ -26,18 +45,28 @@ pub fn render_attack_notice(scenario: &Scenario) -> String {
     plan_in_words(scenario).map(notice).map_or_else(String::new, |notice| wrapped(&message_line(&notice), ""))
 }
 
-/// Renders a row for each group; of very many, for those with most power or money.
-pub fn render_table(balance: &PowerBalance) -> String {
-    let size = |group: &GroupBalance| group.shares().into_iter().flatten().fold(0.0, f64::max);
+/// Renders a row for each group; of more than `max_groups`, for those with most power or money.
+pub fn render_table(balance: &PowerBalance, with_reserves: bool, max_groups: usize) -> String {
+    let [money, formal, swung, reserves] = PowerBalance::LABELS;
+    let columns: [(&str, bool, fn(&GroupBalance) -> Option<f64>); 6] = [
+        (money, true, |group| group.money_given),
+        (formal, true, |group| group.formal_power),
+        ("indirect power", balance.has_indirect_power(), |group| group.indirect_power),
+        ("can stop alone", true, |group| group.veto_share),
+        (swung, true, |group| group.decisions_swung),
+        (reserves, with_reserves, |group| group.dependence),
+    ];
+    let columns = || columns.iter().filter(|(_, is_shown, _)| *is_shown);
+    let size = |group: &GroupBalance| columns().filter_map(|(.., share)| share(group)).fold(0.0, f64::max);
     let mut shown: Vec<(usize, &GroupBalance)> = balance.groups.iter().enumerate().collect();
     shown.sort_by(|one, other| size(other.1).total_cmp(&size(one.1)));
-    shown.truncate(MAX_ROWS);
+    shown.truncate(max_groups);
     shown.sort_by_key(|(at, _)| *at);
     let row = |(_, group): &(usize, &GroupBalance)| {
         let members = if group.members > 1 { format!(" ({})", group.members) } else { String::new() };
-        let shares = group.shares().map(|share| share.map_or_else(|| "-".to_owned(), whole_percent));
+        let shares = columns().map(|(.., share)| share(group).map_or_else(|| "-".to_owned(), whole_percent));
         Vec::from_iter([format!("  {}{members}", message_line(&group.name))].into_iter().chain(shares))
     };
-    let head = Vec::from_iter(["  group (members)"].into_iter().chain(PowerBalance::LABELS).map(str::to_owned));
+    let head = Vec::from_iter(["  group (members)"].into_iter().chain(columns().map(|(label, ..)| *label)).map(str::to_owned));
     aligned_table([head].into_iter().chain(shown.iter().map(row))) + &more_line(balance.groups.len(), shown.len(), "more groups")
 }

@@ -2,6 +2,7 @@
 
 pub(super) mod balance_text;
 pub(super) mod rule_effect;
+pub(super) mod run_summary;
 pub(super) mod run_text;
 pub(super) mod stage_table;
 pub(super) mod timeline_text;

@@ -1,5 +1,6 @@
 //! Reports the effect of one rule: what differs without it, qualified by the uncertainty of the runs.
 
+use crate::cli::trace_text::wrapped;
 use crate::experiment::compare::LEVEL;
 use crate::metrics::{NET_LOSS, WAIT_OF_KIND};
 use crate::stats::Paired;
@@ -95,13 +96,8 @@ fn significance(paired: &Paired) -> Significance {
 /// The whole answer, in sentences; `rules` are paths, `differences` are of the runs with the rule less those without it.
 /// `controls` are the ids from [`crate::metrics::control_metrics`].
 pub fn describe_rule_effect(rules: &[String], differences: &[(String, Paired)], controls: &[&str], currency: &str) -> String {
-    let name = |path: &String| format!("`{}`", path.rsplit('.').next().unwrap_or_default());
-    let rule = rules.iter().map(name).collect::<Vec<String>>().join(" and ");
-    let of = |id: &str| differences.iter().find(|(metric, _)| metric == id).map(|(_, paired)| *paired);
-    let is_attacked = of(DISHONEST_PAID).is_some() || of(GROSS_LOSS).is_some_and(|loss| loss.a.max(loss.b) > 0.0);
-    let applies = |id: &str| if id == NET_LOSS { is_attacked && controls.contains(&id) } else { is_attacked || id != GROSS_LOSS };
-    let harm =
-        HARM_METRICS.iter().filter(|(id, ..)| applies(id)).find_map(|&(id, without, with)| Some((id, [without, with], of(id)?)));
+    let ((rule, it), harm) = (name_rules(rules), main_harm(differences, controls));
+    let of = |id: &str| difference_in(differences, id);
     let others = SIDE_EFFECT_METRICS.iter().filter(|besides| harm.is_none_or(|(id, ..)| id != besides.0));
     let others = CONTROL_COSTS.iter().filter(|cost| controls.contains(&cost.0)).chain(others);
     let besides: Vec<_> = others.flat_map(|besides| side_effect_differences(besides, differences, currency)).collect();
@@ -114,7 +110,6 @@ pub fn describe_rule_effect(rules: &[String], differences: &[(String, Paired)], 
         return format!("Removing {rule} changes neither the outcomes nor the time to a decision {runs}.");
     }
     let mut sentences = Vec::from_iter((runs == 1).then(|| "One run is too few for a conclusion.".to_owned()));
-    let it = if rules.len() > 1 { "them" } else { "it" };
     let is_significant = |paired: &Paired| significance(paired) == Significance::Significant;
     let shift = power.filter(|power| is_significant(power) && power.difference.abs() >= MIN_POWER_SHIFT);
     sentences.extend(shift.map(|power| describe_shares((&rule, it), POWER_WORDING, &power)));
@@ -143,6 +138,36 @@ pub fn describe_rule_effect(rules: &[String], differences: &[(String, Paired)], 
         sentences.push(format!("There is no significant difference in {}.", joined(&insignificant, "or")));
     }
     sentences.join(" ")
+}
+
+/// States what the rule does to the loss from an attack; `None` if no run measures that.
+pub fn describe_loss(rules: &[String], differences: &[(String, Paired)], controls: &[&str]) -> Option<String> {
+    let ((rule, it), (id, wording, paired)) = (name_rules(rules), main_harm(differences, controls)?);
+    [NET_LOSS, GROSS_LOSS, DISHONEST_PAID].contains(&id).then(|| describe_shares((&rule, it), wording, &paired))
+}
+
+/// Renders sentences as a paragraph that begins with the condition under which they hold.
+pub fn labelled(condition: &str, sentences: &str) -> String {
+    let (first, rest) = sentences.split_at_checked(1).unwrap_or_default();
+    wrapped(&format!("{condition}: {}{rest}", first.to_lowercase()), "")
+}
+
+/// Returns the names of the rules, and their pronoun.
+fn name_rules(rules: &[String]) -> (String, &'static str) {
+    let name = |path: &String| format!("`{}`", path.rsplit('.').next().unwrap_or_default());
+    (rules.iter().map(name).collect::<Vec<String>>().join(" and "), if rules.len() > 1 { "them" } else { "it" })
+}
+
+fn difference_in(differences: &[(String, Paired)], id: &str) -> Option<Paired> {
+    differences.iter().find(|(metric, _)| metric == id).map(|(_, paired)| *paired)
+}
+
+/// Returns the first of [`HARM_METRICS`] that applies, with its wording and its difference.
+fn main_harm(differences: &[(String, Paired)], controls: &[&str]) -> Option<(&'static str, [&'static str; 2], Paired)> {
+    let of = |id: &str| difference_in(differences, id);
+    let is_attacked = of(DISHONEST_PAID).is_some() || of(GROSS_LOSS).is_some_and(|loss| loss.a.max(loss.b) > 0.0);
+    let applies = |id: &str| if id == NET_LOSS { is_attacked && controls.contains(&id) } else { is_attacked || id != GROSS_LOSS };
+    HARM_METRICS.iter().filter(|(id, ..)| applies(id)).find_map(|&(id, without, with)| Some((id, [without, with], of(id)?)))
 }
 
 /// What a metric is called, its factor, and the sentences for less and for more.

@@ -1,18 +1,19 @@
-//! Text output of `run` and `replay`: the metrics, grouped by the question that they answer.
+//! Text output of `run --all` and `replay`: every metric, grouped by the question that it answers.
 
 use super::balance_text;
 use super::timeline_text::{render_recovery, render_timeline};
 use crate::cli::number_format::{aligned_table, count, in_currency, is_percent, unit_suffix, value, with_unit};
-use crate::cli::rule_effect::describe_rule_effect;
+use crate::cli::rule_effect::{describe_rule_effect, labelled};
 use crate::cli::stage_table;
 use crate::cli::trace_text::wrapped;
 use crate::experiment::RunResults;
 use crate::folder::Finding;
-use crate::metrics::{Column, NET_LOSS, Topic, Unit, control_metrics, is_formal_power};
+use crate::metrics::{Column, Topic, Unit, control_metrics, is_formal_power};
 use crate::report::RunReport;
 use crate::scenario::Scenario;
 use crate::stats::{Interval, Method, Summary};
 use crate::story::words::length;
+use crate::text::message_line;
 use folkmoot_base::format::trimmed;
 
 /// Metrics that are broken down by cause: the id, the opening words, and the metric and name of each cause.
@@ -27,47 +28,63 @@ const CAUSE_BREAKDOWNS: [(&str, &str, [(&str, &str); 3]); 2] = [
 
 const WITHOUT_POWER: &str = "This folder is older than the measures of power; `--force` simulates it again with them.";
 
-/// Renders the summary with the headline metrics, or `all` organisation-wide ones. `again` is the command that reproduces it.
-pub fn render(report: &RunReport, scenario: &Scenario, again: &str, all: bool) -> String {
+/// A longer question is cut short; the scenario has all of it.
+const MAX_QUESTION_LINES: usize = 3;
+
+/// Renders all organisation-wide metrics, and what each stage did. `again` is the command that reproduces them.
+pub fn render(report: &RunReport, scenario: &Scenario, again: &str) -> String {
     let finished = report.results;
-    let mut text = format!("{}\n", scenario.name);
-    if !scenario.question.is_empty() {
-        text += &format!("{}\n", scenario.question);
-    }
-    let has_power = finished.findings.iter().any(|finding| is_formal_power(&finding.metric.id));
-    let headline = if has_power { balance_text::render_headline(&report.power_balance) } else { wrapped(WITHOUT_POWER, "") };
-    text += &format!("\n{headline}{}{}", describe_throughput(&finished.findings), balance_text::render_attack_notice(scenario));
-    let controls = control_metrics([scenario]);
+    let mut text = opening(report, scenario);
     if !scenario.without.is_empty() {
-        text += &format!(
-            "\n{}",
-            wrapped(&describe_rule_effect(&scenario.without, &finished.differences, &controls, &scenario.currency), "")
-        );
+        let controls = control_metrics([scenario]);
+        let effect = |differences| describe_rule_effect(&scenario.without, differences, &controls, &scenario.currency);
+        text += "\n";
+        text += &match &finished.honest_differences[..] {
+            [] => wrapped(&effect(&finished.differences), ""),
+            honest => {
+                labelled("With nobody dishonest", &effect(honest)) + &labelled("Under attack", &effect(&finished.differences))
+            }
+        };
     }
-    let (runs, days) = (finished.runs.total(), length(scenario.clock, scenario.horizon));
-    let runs = count(runs as usize, "run", "runs");
-    text += &format!("\n{runs} of {days}, seed {}. In brackets: 95 % intervals of the mean over runs.\n", scenario.seed);
-    if finished.runs.failed() > 0 {
-        text += &format!("{} of them failed and are not counted below.\n", finished.runs.failed());
-    }
+    text += &format!("\n{}{}", describe_runs(report, scenario), caveats(&finished.findings, scenario));
     let plain = finished.findings.iter().filter(|finding| finding.metric.is_plain());
-    let attacked = scenario.organisation.adversary.is_some();
-    text += &caveats(&finished.findings, scenario);
-    let is_of_controls = |metric: &Column| controls.contains(&metric.id.as_str()) && (attacked || metric.id != NET_LOSS);
-    let first = |metric: &Column| metric.is_headline && (attacked || metric.topic != Topic::Theft) || is_of_controls(metric);
-    let shown = plain.clone().filter(|finding| all || first(&finding.metric));
-    let rows = shown.clone().map(|finding| (finding.metric.topic, metric_row(finding, finished, &scenario.currency)));
-    let balance = format!("{}{}\n", balance_text::render_table(&report.power_balance), wrapped(balance_text::LEGEND, "  "));
-    text += &group_by_question(rows.collect(), if has_power { &balance } else { "" });
+    let rows = plain.map(|finding| (finding.metric.topic, metric_row(finding, finished, scenario)));
+    let balance = balance_text::render_table(&report.power_balance, true, balance_text::MAX_GROUPS)
+        + &wrapped(&balance_text::legend(&report.power_balance, true), "  ")
+        + &balance_text::render_notes(&report.power_notes, "  ");
+    text += &group_by_question(rows.collect(), &if has_power(finished) { balance + "\n" } else { String::new() });
     text += &render_timeline(scenario, report);
     text += &render_recovery(scenario, report.recovery);
     text += &stage_table::render(scenario, report);
-    text += "\n";
-    if !all {
-        let (n, of) = (shown.count(), plain.count());
-        text += &format!("{n} of {of} metrics; add --resume --all to print them all without simulating again.\n");
-    }
-    text + &format!("summary.csv also has metrics for each group and kind of decision.\nTo reproduce: {again}\n")
+    text + &format!("\nsummary.csv also has metrics for each group and kind of decision.\nTo reproduce: {again}\n")
+}
+
+fn has_power(results: &RunResults) -> bool {
+    results.findings.iter().any(|finding| is_formal_power(&finding.metric.id))
+}
+
+/// Renders the scenario's name and question, and the answer on power and throughput.
+pub(super) fn opening(report: &RunReport, scenario: &Scenario) -> String {
+    let question = wrapped(&message_line(&scenario.question), "");
+    let mut lines = Vec::from_iter(question.lines().filter(|line| !line.is_empty()));
+    let cut = if lines.len() > MAX_QUESTION_LINES { " ..." } else { "" };
+    lines.truncate(MAX_QUESTION_LINES);
+    lines.insert(0, &scenario.name);
+    let power = match has_power(report.results) {
+        true => balance_text::render_headline(&report.power_balance),
+        false => wrapped(WITHOUT_POWER, ""),
+    };
+    let throughput = describe_throughput(&report.results.findings);
+    format!("{}{cut}\n\n{power}{throughput}{}", lines.join("\n"), balance_text::render_attack_notice(scenario))
+}
+
+/// States how many runs the figures rest on.
+pub(super) fn describe_runs(report: &RunReport, scenario: &Scenario) -> String {
+    let (counts, days) = (report.results.runs, length(scenario.clock, scenario.horizon));
+    let runs = count(counts.total() as usize, "run", "runs");
+    let failed =
+        if counts.failed() > 0 { format!("{} of them failed and are not counted.\n", counts.failed()) } else { String::new() };
+    format!("{runs} of {days}, seed {}. In brackets: 95 % intervals of the mean over runs.\n{failed}", scenario.seed)
 }
 
 /// States how many proposals are decided and how long they wait; nothing if none is decided.
@@ -83,7 +100,7 @@ fn describe_throughput(findings: &[Finding]) -> String {
 }
 
 /// Why an organisation may look safe and quick that only does nothing, or drained when little was taken.
-fn caveats(findings: &[Finding], scenario: &Scenario) -> String {
+pub(super) fn caveats(findings: &[Finding], scenario: &Scenario) -> String {
     const MIN_CAVEAT_SHARE: f64 = 0.2;
     let notable =
         |id| metric_mean(findings, id).filter(|share| *share >= MIN_CAVEAT_SHARE).map(|share| with_unit(Unit::Share, share));
@@ -143,7 +160,7 @@ fn group_by_question<const N: usize>(mut rows: Vec<(Topic, [String; N])>, balanc
 }
 
 /// Name, value, interval, what it is.
-fn metric_row(finding: &Finding, finished: &RunResults, currency: &str) -> [String; 4] {
+fn metric_row(finding: &Finding, finished: &RunResults, scenario: &Scenario) -> [String; 4] {
     let metric = &finding.metric;
     let name = format!("  {}", metric.id);
     let definition = metric.definition.clone();
@@ -152,9 +169,17 @@ fn metric_row(finding: &Finding, finished: &RunResults, currency: &str) -> [Stri
     };
     let missing = finished.runs.ok.saturating_sub(summary.n as u64);
     let note = if missing > 0 { format!(" ({missing} runs have no value.)") } else { String::new() };
-    let note = note + &describe_causes(&metric.id, &finished.findings);
-    let mean = in_currency(currency, metric.unit, &with_unit(metric.unit, summary.mean));
+    let note = note + &describe_causes(&metric.id, &finished.findings) + &name_stage(&metric.id, scenario).unwrap_or_default();
+    let mean = in_currency(&scenario.currency, metric.unit, &with_unit(metric.unit, summary.mean));
     [name, mean, format_interval(metric.unit, summary), definition + &note]
+}
+
+/// Names the stage in which a metric measures the inequality of votes; `None` for other metrics.
+fn name_stage(id: &str, scenario: &Scenario) -> Option<String> {
+    let (source, stage) = scenario.last_word().filter(|_| ["gini_weight", "hhi_weight", "theil_weight"].contains(&id))?;
+    let kind = &scenario.kinds[scenario.sources[source.idx()].kind.idx()];
+    let when = if scenario.live_changes().is_empty() { "Here" } else { "On day 0" };
+    Some(format!(" {when}: stage `{}` of `{}`.", kind.route[stage.idx()].name, kind.name))
 }
 
 /// Lists the causes of a metric with their shares of runs; empty if it has none.
@@ -169,7 +194,7 @@ fn describe_causes(id: &str, findings: &[Finding]) -> String {
 }
 
 /// Formats the interval, or the one-sided bound if all runs agree.
-fn format_interval(unit: Unit, summary: &Summary) -> String {
+pub(super) fn format_interval(unit: Unit, summary: &Summary) -> String {
     let Some(Interval { low, high, method }) = summary.interval else {
         return if summary.n == 1 { "(one run)" } else { "(same in all runs)" }.to_owned();
     };

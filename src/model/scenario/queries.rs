@@ -25,6 +25,13 @@ impl Scenario {
         if is_team { format!("{} team", self.called(name)) } else { self.called(name) }
     }
 
+    /// Returns whether the question is about a rule, and an attack that is no part of that rule colours the answer.
+    #[doc(hidden)]
+    pub fn studies_rule_under_attack(&self) -> bool {
+        let is_of_attack = |path: &String| matches!(path.split('.').next(), Some("adversary" | "captured"));
+        self.organisation.adversary.is_some() && !self.without.is_empty() && !self.without.iter().any(is_of_attack)
+    }
+
     /// The group that a party belongs to.
     pub fn group_of(&self, party: PartyId) -> usize {
         self.groups.partition_point(|group| group.first <= party) - 1

@@ -7,6 +7,7 @@ pub mod stages;
 
 use crate::metrics::PowerBalance;
 use crate::scenario::{ChangeSet, Scenario};
+use crate::story::power_notes;
 use serde::Serialize;
 use serde_json::{Value, json};
 
@@ -33,6 +34,8 @@ pub struct PowerReport {
     pub power_balance: Option<PowerBalance>,
     /// The number of runs behind `power_balance`.
     pub replicates: u64,
+    /// What formal power leaves out, as sentences: see [`power_notes`].
+    pub power_notes: Vec<String>,
 }
 
 /// Voting power while a change and its prerequisites are in force, among the members whom they leave.
@@ -69,6 +72,10 @@ struct Fingerprint {
 impl PowerReport {
     /// Computes the indices: exactly if that takes only seconds, and otherwise by sampling.
     pub fn new(scenario: &Scenario) -> Self {
+        PowerReport { power_notes: power_notes(scenario), ..PowerReport::of_all_versions(scenario) }
+    }
+
+    fn of_all_versions(scenario: &Scenario) -> Self {
         if scenario.changes.is_empty() {
             return PowerReport::at_the_start(scenario);
         }
@@ -124,6 +131,7 @@ impl PowerReport {
             changes: Vec::new(),
             power_balance: None,
             replicates: 0,
+            power_notes: Vec::new(),
         }
     }
 }

@@ -33,7 +33,7 @@ pub fn counterfactual(scenario: &Scenario) -> Result<Option<Scenario>, Error> {
 }
 
 /// Returns the ids of the waits for the kinds of decision that the rule belongs to, or for every kind if it belongs to none.
-fn wait_metrics_of_rule(with: &Scenario, without: &Scenario) -> Vec<String> {
+pub(super) fn wait_metrics_of_rule(with: &Scenario, without: &Scenario) -> Vec<String> {
     let owners: Option<Vec<&str>> = with.without.iter().map(|path| path.strip_prefix("decisions.")?.split('.').next()).collect();
     let waits = waits_by_kind(&[with, without]).into_iter();
     waits.filter(|(kind, _)| owners.as_ref().is_none_or(|owners| owners.contains(kind))).map(|(_, id)| id).collect()

@@ -12,6 +12,7 @@ mod counterfactual;
 pub mod dead;
 pub mod estimates;
 mod execution;
+mod honest_effect;
 pub mod origin;
 mod power_balance;
 mod recovery;

@@ -3,6 +3,7 @@
 use super::compare::differences;
 use super::counterfactual::{counterfactual, run_counterfactual};
 use super::execution::{Conclusion, How, Progress, RowWriter, RunContext, RunRequest, conclude, run_all};
+use super::honest_effect;
 use super::recovery::{self, Recovery};
 use super::stored;
 use crate::error::Error;
@@ -34,6 +35,8 @@ pub struct RunResults {
     pub undrawn: Option<Error>,
     /// How the organisation recovers from the changes that the question is about; empty where it is about anything else.
     pub recovery: Vec<Recovery>,
+    /// The main differences with nobody dishonest; empty where there is no adversary, or no such rule.
+    pub honest_differences: Vec<(String, Paired)>,
 }
 
 /// Runs the replicates of one scenario and writes a result folder, as `folkmoot run` does.
@@ -60,7 +63,8 @@ pub fn conduct(
     let results = |folder: &Folder, runs, (findings, undrawn)| -> Result<RunResults, Error> {
         let differences = other.as_ref().map_or(Ok(Vec::new()), |_| differences(folder))?;
         let recovery = recovery::read(folder, request.scenario)?;
-        Ok(RunResults { runs, findings, stages: stages::read(folder)?, differences, undrawn, recovery })
+        let honest_differences = honest_effect::read(folder, request.scenario)?;
+        Ok(RunResults { runs, findings, stages: stages::read(folder)?, differences, undrawn, recovery, honest_differences })
     };
     let folder = match Folder::claim(how.out, how.mode, &identity, request.replicates)? {
         Claim::Start(folder) => {
@@ -117,6 +121,7 @@ fn write_results(
     run_all(how.limit, &Earlier::none(), (rows, schedule), watch)?;
     if let Some(other) = other {
         run_counterfactual(request, other, (folder, rows, &schedule.plan().columns), watch)?;
+        honest_effect::measure(request, other, folder, watch)?;
         recovery::measure(request, other, folder, watch)?;
     }
     let (plan, threads) = (schedule.plan(), watch.pool.threads());

@@ -15,7 +15,7 @@ use super::file_names::{BLOCKS, EARLIER, MANIFEST, RUNS, SIDECAR, TIMING};
 use super::lock::Lock;
 use super::manifest::{Manifest, State};
 use super::owned_files::{self, BOOKKEEPING_FILES, DERIVED_FILES, Hashes};
-use super::{CHECKPOINT, RECOVERY, STAGES, SUMMARY, WITHOUT, atomic_write};
+use super::{CHECKPOINT, RECOVERY, STAGES, SUMMARY, WITHOUT, WITHOUT_HONEST, atomic_write};
 use crate::error::{Error, refusal};
 use crate::runs::{Identity, identity};
 use std::fs::{self, File};
@@ -72,7 +72,9 @@ impl Folder {
         let Some(manifest) = manifest else { return Ok(Claim::Start(folder)) };
         ensure_results_match(path, &manifest, identity, replicates)?;
         if manifest.status == State::Complete && manifest.runs.total() == replicates && !manifest.is_to_go_on() {
-            folder.refuse_changed(!manifest.changed(path, &[RECOVERY, RUNS, STAGES, SUMMARY, WITHOUT])?.is_empty())?;
+            folder.refuse_changed(
+                !manifest.changed(path, &[RECOVERY, RUNS, STAGES, SUMMARY, WITHOUT, WITHOUT_HONEST])?.is_empty(),
+            )?;
             return Ok(Claim::Done(folder, manifest));
         }
         // Finished results are made anew; pictures that somebody took away are not missed.

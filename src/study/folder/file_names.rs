@@ -36,6 +36,9 @@ pub const OF_ONE_SCENARIO: [&str; 2] = ["stages", "without"];
 /// The table of a result folder: without the rule, and with it.
 pub const WITHOUT: &str = "without.csv";
 
+/// The same with nobody dishonest, if the scenario has an adversary.
+pub(crate) const WITHOUT_HONEST: &str = "without_honest.csv";
+
 /// The table of how long it takes to recover from a change.
 pub(crate) const RECOVERY: &str = "recovery.csv";
 

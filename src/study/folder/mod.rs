@@ -51,11 +51,11 @@ pub use columns::{
     OF_BOXES, OF_PEELING, column_names, columns, columns_of_sweep, direction, direction_of, range, unit, unit_of, when,
 };
 pub use existing_rows::{Earlier, Lookup};
-pub(crate) use file_names::RECOVERY;
 pub use file_names::{
     CHECKPOINT, COLUMNS, CONTRASTS, Kind, MANIFEST, POINTS, RAW, RUNS, SEED, SENSITIVITY, SERIES, SETTINGS, STAGES, SUMMARY,
     WITHOUT,
 };
+pub(crate) use file_names::{RECOVERY, WITHOUT_HONEST};
 pub use file_stems::stems;
 pub use layout::{Entries, Entry, Layout, Stem};
 pub use manifest::{BUILD, Build, Counts, FORMAT_VERSION, Manifest, Part, State, SweepNote};

@@ -4,7 +4,7 @@
 //! is never removed, only renamed if its name is needed ([`super::atomic_write::set_aside`]). For unfinished results, and for versions
 //! that kept no hashes, names decide.
 
-use super::file_names::{BLOCKS, COLUMNS, EARLIER, MANIFEST, OF_ONE_SCENARIO, RECOVERY, SIDECAR, TABLES, TIMING};
+use super::file_names::{BLOCKS, COLUMNS, EARLIER, MANIFEST, OF_ONE_SCENARIO, RECOVERY, SIDECAR, TABLES, TIMING, WITHOUT_HONEST};
 use super::{CHECKPOINT, CONTRASTS, Kind, SENSITIVITY, SETTINGS, atomic_write};
 use crate::error::{Error, refusal};
 use crate::runs::identity;
@@ -21,7 +21,7 @@ const RESULT_PLOTS: [&str; 6] = ["delay_and_errors", "levers", "money", "people"
 
 /// Files that results consist of, by name; the hash covers those that exist.
 static RESULT_FILES: LazyLock<Vec<String>> = LazyLock::new(|| {
-    let alone = [COLUMNS, RECOVERY, "experiment.toml", "scenario.toml"].map(str::to_owned);
+    let alone = [COLUMNS, RECOVERY, WITHOUT_HONEST, "experiment.toml", "scenario.toml"].map(str::to_owned);
     let tables = TABLES.into_iter().flat_map(|stem| ["csv", "parquet"].map(|form| format!("{stem}.{form}")));
     sorted_file_names(alone.into_iter().chain(tables), RESULT_PLOTS)
 });
@@ -59,7 +59,8 @@ pub fn result_files(of_sweep: bool) -> impl Iterator<Item = &'static str> {
     RESULT_FILES.iter().map(String::as_str).filter(move |name| {
         let stem = name.split('.').next().unwrap_or_default();
         let is_of_sweep = SWEEP_FILE_STEMS.contains(&stem);
-        let is_of_one_scenario = name.starts_with("plots/") || OF_ONE_SCENARIO.contains(&stem) || *name == RECOVERY;
+        let is_of_one_scenario =
+            name.starts_with("plots/") || OF_ONE_SCENARIO.contains(&stem) || [RECOVERY, WITHOUT_HONEST].contains(&name.as_str());
         if of_sweep { is_of_sweep || !is_of_one_scenario } else { !is_of_sweep }
     })
 }

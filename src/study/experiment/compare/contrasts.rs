@@ -6,6 +6,7 @@ use crate::error::Error;
 use crate::export::answers::paired_difference_cells;
 use crate::folder::{Folder, WITHOUT, cell, columns, table};
 use folkmoot_base::stats::{Interval, Method, Paired};
+use std::path::Path;
 
 /// The table, a row per pair and metric; `labels` are the names of the rule sets.
 pub fn contrasts(verdict: &Comparison, labels: &[&str]) -> Vec<u8> {
@@ -31,9 +32,14 @@ pub fn contrasts(verdict: &Comparison, labels: &[&str]) -> Vec<u8> {
 /// # Errors
 /// When the table is not there or is no such table.
 pub fn differences(folder: &Folder) -> Result<Vec<(String, Paired)>, Error> {
+    read_differences(&folder.path().join(WITHOUT))
+}
+
+/// As [`differences`], from any table of that form.
+pub(in crate::experiment) fn read_differences(path: &Path) -> Result<Vec<(String, Paired)>, Error> {
     let mut found = Vec::new();
     let take = |row: &csv::StringRecord| found.extend(parse_paired_row(row).map(|paired| (row[2].to_owned(), paired)));
-    table::each_row(&folder.path().join(WITHOUT), take)?;
+    table::each_row(path, take)?;
     Ok(found)
 }
 

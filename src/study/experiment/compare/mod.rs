@@ -14,6 +14,7 @@ mod contrasts;
 mod proposal_history;
 
 pub use changed_outcomes::{Change, Changes, Example};
+pub(super) use contrasts::read_differences;
 pub use contrasts::{contrasts, differences};
 pub use proposal_history::{Fate, Fates, Passage};
 

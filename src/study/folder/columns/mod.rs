@@ -7,7 +7,7 @@ pub use fixed::{
     OF_BOXES, OF_CONTRASTS, OF_PEELING, OF_RUNS, OF_SERIES, OF_STAGES, OF_SUMMARY, OF_WITHOUT, OF_WORST, column_names,
 };
 
-use super::file_names::{RAW, RECOVERY, RUNS, SERIES, TIMING};
+use super::file_names::{RAW, RECOVERY, RUNS, SERIES, TIMING, WITHOUT_HONEST};
 use super::{CONTRASTS, POINTS, SEED, SETTINGS, STAGES, SUMMARY, WITHOUT, table};
 use crate::plan::{AxisHead, Plan, Role};
 use fixed::{COUNT, Definition, OF_RAW, OF_TIMING};
@@ -86,6 +86,9 @@ pub(crate) fn run_columns_csv(scenario: &Scenario, columns: &[Column], raw: bool
     rows.extend(fixed_column_rows(STAGES, OF_STAGES).chain(StageCounts::COLUMNS.iter().map(count)));
     if !scenario.without.is_empty() {
         rows.extend(fixed_column_rows(WITHOUT, OF_WITHOUT));
+    }
+    if scenario.studies_rule_under_attack() {
+        rows.extend(fixed_column_rows(WITHOUT_HONEST, OF_WITHOUT));
     }
     if !scenario.changes_under_study().is_empty() {
         rows.extend(fixed_column_rows(RECOVERY, OF_RECOVERY));
