@@ -3,6 +3,13 @@
 use super::{Error, Interval, Method, mean, sd};
 use crate::math;
 
+/// A base is near zero beside a mean that is more than this many times as large.
+const MAX_RATIO_TO_BASE: f64 = 5.0;
+
+/// A base is near zero unless it exceeds this many half-widths of its own interval, and this many standard deviations between runs.
+const MIN_BASE_MARGINS: f64 = 2.0;
+const MIN_BASE_DEVIATIONS: f64 = 0.25;
+
 /// The mean difference between two samples of paired runs, with its confidence interval and p value.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Paired {
@@ -30,6 +37,23 @@ impl Paired {
     pub fn spread(&self) -> f64 {
         let known = self.variance_ratio.zip(self.error);
         known.map_or(0.0, |(ratio, error)| math::sqrt(0.5 * ratio * self.n as f64) * error.size)
+    }
+
+    /// Returns the first mean, if the second can be stated as a percentage of it. `None` if it is negative or near zero: beside the
+    /// second mean, beside its own uncertainty, or beside the variation between runs.
+    pub fn percentage_base(&self) -> Option<f64> {
+        let known = self.variance_ratio.zip(self.interval);
+        let margin = known.map_or(0.0, |(ratio, interval)| math::sqrt(0.5 * ratio) * interval.half_width());
+        // A 95 % interval extends about two standard errors to either side.
+        let deviation = 0.5 * margin * math::sqrt(self.n as f64);
+        let noise = (MIN_BASE_MARGINS * margin).max(MIN_BASE_DEVIATIONS * deviation);
+        (self.a > noise && self.b.abs() <= MAX_RATIO_TO_BASE * self.a).then_some(self.a)
+    }
+
+    /// Returns the difference as a share of the first mean: 0.2 for a fifth more. `None` if there is no
+    /// [`Paired::percentage_base`] or the second mean is negative, where a percentage would mislead.
+    pub fn relative_change(&self) -> Option<f64> {
+        self.percentage_base().filter(|_| self.b >= 0.0).map(|base| self.difference / base)
     }
 
     /// The same with a further error that strays independently.
@@ -124,6 +148,30 @@ mod tests {
         let one = paired(&[1.0], &[3.0], 0.95).expect("one pair");
         assert_eq!((one.p, one.interval, one.variance_ratio), (None, None, None));
         assert_eq!(paired(&[], &[], 0.95), None);
+    }
+
+    #[test]
+    fn no_percentage_is_given_against_a_base_that_is_near_zero_or_negative() {
+        // Runs lie `spread` above and below each mean, in patterns that are uncorrelated.
+        let change = |a: f64, b: f64, spread: f64, n: usize| {
+            let runs = |mean: f64, period: usize| Vec::from_iter((0..n).map(|run| mean + [spread, -spread][run / period % 2]));
+            let found = paired(&runs(a, 1), &runs(b, 2), 0.95).expect("there are pairs");
+            found.relative_change().map(|share| (100.0 * share).round() as i64)
+        };
+        for (a, b, spread, n, expected) in [
+            (4.0, 5.0, 1.0, 100, Some(25)),
+            (4.0, 0.0, 0.0, 100, Some(-100)),
+            (1.0, 5.0, 0.0, 1, Some(400)),
+            (1.0, 5.1, 0.0, 1, None),
+            (0.0, 0.0, 0.0, 100, None),
+            (-4.0, -2.0, 1.0, 100, None),
+            (4.0, -1.0, 1.0, 100, None),
+            (0.5, 1.0, 1.0, 100, Some(100)),
+            (0.5, 1.0, 1.0, 20, None),
+            (0.2, 0.4, 1.0, 10_000, None),
+        ] {
+            assert_eq!(change(a, b, spread, n), expected, "{a} to {b}, spread {spread}, {n} runs");
+        }
     }
 
     #[test]

@@ -31,13 +31,13 @@ pub const FAMILIES: &[Family] = &[
     },
     Family {
         id: "dependency_<group>",
-        name: "dependence on <group>",
+        name: "reserves short without <group>",
         unit: Unit::Share,
         better: Better::Down,
         topic: Topic::Power,
         is_headline: false,
-        definition: "Share of planned spending that would be unfunded if the most important funder in <group> left; for a run, \
-                     the mean over reporting dates.",
+        definition: "Share of the spending planned within `leverage.horizon` that would be unfunded if the most important funder \
+                     in <group> left; for a run, the mean over reporting dates.",
         source: "guides: accountability mismatches; the largest among its funders, as in `dependency_top`",
         value: Value::Apart {
             run: |r, group| r.groups.mean_dependency(group),

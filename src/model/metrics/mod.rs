@@ -14,6 +14,7 @@ mod controls_in_use;
 mod evolution;
 mod formal_power_record;
 mod funder_influence;
+mod funding;
 mod group_record;
 mod member_record;
 mod money;
@@ -23,6 +24,7 @@ mod power_indices;
 mod power_measures;
 mod proposal_history;
 mod quality;
+mod quorum;
 mod record;
 mod role_counts;
 mod stages;
@@ -36,6 +38,7 @@ pub use by_kind::{WAIT_OF_KIND, waits_by_kind};
 pub use column_families::{Column, Columns, Family, Over, clash};
 pub use controls_in_use::{NET_LOSS, control_metrics};
 pub use funder_influence::Pull;
+pub use funding::{MONEY_RUNS_OUT_MONTH, last_month};
 pub use group_record::{Groups, imbalance};
 pub use member_record::Society;
 pub use power_measures::{GroupBalance, PowerBalance, is_formal_power};
@@ -272,6 +275,8 @@ pub fn all() -> impl Iterator<Item = &'static Metric> {
         money::MISSING,
         accountability::METRICS,
         power_measures::METRICS,
+        funding::METRICS,
+        quorum::METRICS,
     ]
     .into_iter()
     .flatten()

@@ -7,6 +7,9 @@ use folkmoot_base::units::{Tick, share_of};
 const MASS_EXIT_DAYS: f64 = 30.0;
 const INACTIVITY_DAYS: f64 = 90.0;
 
+/// Money that lasts for this share of a run has lasted: an organisation may plan to spend its grant by the last day.
+const LASTING_SHARE: f64 = 0.9;
+
 /// What the metrics below have in common, unless they state otherwise.
 const METRIC_DEFAULTS: Metric = Metric::with_defaults(Topic::Health, "guides: organisational evolution");
 
@@ -95,10 +98,10 @@ pub const METRICS: &[Metric] = &[
         unit: Unit::YesNo,
         better: Better::Up,
         is_headline: true,
-        definition: "Whether the organisation ended with money, members, a decision in the last 90 days and at least one route \
-                     that was not locked.",
+        definition: "Whether the money lasted for nine tenths of the run, and the organisation ended with members, a decision in \
+                     the last 90 days and at least one route that was not locked.",
         value: Value::OfRun(|r| {
-            Some(f64::from(!(is_out_of_money(r) || has_no_members(r) || has_no_recent_decision(r) || r.locked.1)))
+            Some(f64::from(!(ran_out_early(r) || has_no_members(r) || has_no_recent_decision(r) || r.locked.1)))
         }),
         ..METRIC_DEFAULTS
     },
@@ -111,8 +114,9 @@ pub const MISSING: &[Metric] = &[
         name: "ended without money",
         unit: Unit::YesNo,
         better: Better::Down,
-        definition: "Whether no uncommitted money was left at the end; no value if no money was ever paid in.",
-        value: Value::OfRun(|r| (r.society.pool.paid_in().0 > 0).then(|| f64::from(is_out_of_money(r)))),
+        definition: "Whether the uncommitted money above the reserve, with all that was still to be paid in, was less than the \
+                     median cost of a request at the end; no value if no money was ever paid in.",
+        value: Value::OfRun(|r| (r.society.pool.paid_in().0 > 0).then(|| f64::from(r.funding.ran_out().is_some()))),
         ..METRIC_DEFAULTS
     },
     Metric {
@@ -145,9 +149,8 @@ pub const MISSING: &[Metric] = &[
     },
 ];
 
-fn is_out_of_money(r: &Record) -> bool {
-    let pool = &r.society.pool;
-    pool.paid_in().0 > 0 && pool.at_hand().0 == 0
+fn ran_out_early(r: &Record) -> bool {
+    r.funding.ran_out().is_some_and(|tick| f64::from(tick.0) < LASTING_SHARE * f64::from(r.now.0))
 }
 
 fn has_no_members(r: &Record) -> bool {

@@ -53,11 +53,11 @@ pub const METRICS: &[Metric] = &[
     },
     Metric {
         id: "dependency_top",
-        name: "dependence on one funder",
+        name: "reserves short without the top funder",
         unit: Unit::Share,
         better: Better::Down,
-        definition: "Share of planned spending that would be unfunded if the most important funder left; for a run, the mean \
-                     over reporting dates.",
+        definition: "Share of the spending planned within `leverage.horizon` that would be unfunded if the most important funder \
+                     left; for a run, the mean over reporting dates.",
         source: "guides: accountability mismatches; runway without it against the planning horizon",
         value: Value::Apart { run: |r| r.society.dependency(), at_date: |r| r.society.dependency_now },
         ..METRIC_DEFAULTS

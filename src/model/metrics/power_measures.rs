@@ -43,9 +43,9 @@ pub const METRICS: &[Metric] = &[
     },
     Metric {
         id: "funder_dependence",
-        name: "dependence on a funder",
-        is_headline: true,
-        definition: "Share of planned spending that would be unfunded if the most important funder left; 0 if there is no funder.",
+        name: "reserves short within the horizon",
+        definition: "Share of the spending planned within `leverage.horizon` (180 days unless set) that would be unfunded if the \
+                     most important funder left; 0 if there is no funder.",
         source: "guides: accountability mismatches; `dependency_top` where there are funders",
         value: Value::OfRun(|r| Some(r.society.dependency().unwrap_or(0.0))),
         ..DEFAULTS
@@ -139,6 +139,8 @@ pub struct PowerBalance {
     pub funder_dependence: Option<f64>,
     /// Whether formal power is weighted by money. If no stream pays anything, each proposal counts once.
     pub is_about_spending: bool,
+    /// The days that `funder_dependence` looks ahead: `leverage.horizon`; `None` if the scenario is not known.
+    pub horizon_days: Option<f64>,
 }
 
 /// One group in a [`PowerBalance`]. Shares are from 0 to 1, and `None` if no run has a value.
@@ -173,7 +175,7 @@ impl GroupBalance {
 
 impl PowerBalance {
     /// The names of the money given and of the three measures.
-    pub const LABELS: [&'static str; 4] = ["money given", "formal power", "decisions swung", "dependence on a funder"];
+    pub const LABELS: [&'static str; 4] = ["money given", "formal power", "decisions swung", "reserves short within the horizon"];
 
     /// Returns the ids of the metrics that [`PowerBalance::new`] asks for.
     pub fn ids(scenario: &Scenario) -> Vec<String> {
@@ -199,12 +201,20 @@ impl PowerBalance {
                 veto_share,
             }
         });
+        let horizon_days = Some(scenario.organisation.leverage.horizon.in_days());
         PowerBalance {
             groups: groups.collect(),
             top_member: mean(METRICS[0].id),
             funder_dependence: mean(METRICS[2].id),
             is_about_spending: asks_for_money(scenario),
+            horizon_days,
         }
+    }
+
+    /// Returns the label of `funder_dependence` with its days: `reserves short within the horizon (180 days)`.
+    pub fn reserves_label(&self) -> String {
+        let days = self.horizon_days.map_or_else(String::new, |days| format!(" ({} days)", folkmoot_base::format::short(days)));
+        format!("{}{days}", Self::LABELS[3])
     }
 
     /// Returns the group with most formal power; of equals, the first.

@@ -5,6 +5,8 @@
 use super::accountability::SanctionsRecord;
 use super::evolution::EvolutionRecord;
 use super::formal_power_record::FormalPowerRecord;
+use super::funding::FundingRecord;
+use super::quorum::QuorumRecord;
 use super::role_counts::tells_parts;
 use super::{Groups, History, Pull, Society, Weights, is_formal_power};
 use crate::event::Event;
@@ -39,6 +41,8 @@ pub struct Record<'s> {
     pub locked: (bool, bool),
     /// People and money.
     pub society: Society,
+    pub(super) funding: FundingRecord,
+    pub(super) quorums: QuorumRecord,
     pub(super) sanctions: SanctionsRecord,
     pub(super) evolution: EvolutionRecord,
     evolves: bool,
@@ -79,7 +83,7 @@ const DAILY_MEANS: [&str; 3] = ["purpose_distance", "motivation", "cell_drift"];
 impl<'s> Record<'s> {
     /// An empty record for runs of this scenario.
     pub fn new(scenario: &'s Scenario) -> Record<'s> {
-        Record::with_weights(Weights::new(scenario), scenario)
+        Record { funding: FundingRecord::new(scenario), ..Record::with_weights(Weights::new(scenario), scenario) }
     }
 
     /// Returns a faster record from which only the metrics of these ids may be read, and only after the last tick.
@@ -108,6 +112,7 @@ impl<'s> Record<'s> {
             decided_rows,
             completed_rows,
             formal_power,
+            funding: self.funding.emptied(),
             detail: self.detail,
             ..Record::with_weights(weights, self.scenario)
         };
@@ -130,6 +135,8 @@ impl<'s> Record<'s> {
             n_automatic_rejections: 0,
             locked: (false, false),
             society: Society::default(),
+            funding: FundingRecord::default(),
+            quorums: QuorumRecord::new(scenario.bodies.len()),
             sanctions: SanctionsRecord::default(),
             evolution: EvolutionRecord::new(scenario),
             evolves: scenario.evolves(),
@@ -160,8 +167,11 @@ impl<'s> Record<'s> {
             self.groups.take_in(world, event, counts);
             if counts {
                 self.governing_hours += self.governance_hours(event);
+                self.quorums.take_in(world, event);
             }
         }
+        self.quorums.end_tick();
+        self.funding.observe(world, now);
         if self.evolves {
             self.evolution.observe(world, events, now, counts);
         }
@@ -180,6 +190,7 @@ impl<'s> Record<'s> {
                 self.society.note_dependency(world, counts);
                 self.groups.note_dependency(world, counts);
             }
+            self.funding.take_stock(world);
             self.weights.take_stock(world.rules(), world);
             if self.evolves {
                 self.evolution.take_stock(world);

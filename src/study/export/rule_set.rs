@@ -54,6 +54,7 @@ impl RuleSetSummary {
             top_member,
             funder_dependence: None,
             is_about_spending: false,
+            horizon_days: None,
         };
         RuleSetSummary { name: name.to_owned(), power, metrics }
     }
@@ -62,7 +63,8 @@ impl RuleSetSummary {
     pub fn uses(id: &str) -> bool {
         let families =
             ["formal_power_", "indirect_power_", "veto_share_", "swung_share_", "money_share_", "dependency_", "decisive_share_"];
-        [Self::THROUGHPUT, Self::WAIT, "funder_dependence"].contains(&id) || families.iter().any(|family| id.starts_with(family))
+        [Self::THROUGHPUT, Self::WAIT, "funder_dependence", "funder_shortfall"].contains(&id)
+            || families.iter().any(|family| id.starts_with(family))
     }
 
     /// Returns the mean of a metric, if it has a value.

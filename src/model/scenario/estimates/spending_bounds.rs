@@ -1,5 +1,6 @@
 //! What limits, wallets and the reserve allow, whatever members do.
 
+use crate::scenario::resolve::reference_cost::median_of_mixture;
 use crate::scenario::{Pays, Scenario, Source, SpendingControl, approver_after};
 use folkmoot_base::rules::route::{self, Ending, Step};
 use folkmoot_base::units::{BodyId, Money};
@@ -12,6 +13,16 @@ impl Scenario {
         let pays =
             move |(at, source): &(usize, &Source)| source.pays != Pays::Nothing && (source.per_day > 0.0 || Some(*at) == hostile);
         self.sources.iter().enumerate().filter(pays).map(|(_, source)| source)
+    }
+
+    /// Returns the median cost of an honest request for work or a purchase, under the first rules that have any; otherwise the
+    /// smallest amount. Unlike `value.reference_cost`, it cannot be set and ignores streams that pay nothing.
+    pub(crate) fn median_request_cost(&self) -> Money {
+        let median = self.all_versions().find_map(|(.., rules)| {
+            let paying = rules.sources.iter().filter(|source| matches!(source.pays, Pays::Work(_) | Pays::AtOnce));
+            median_of_mixture(&Vec::from_iter(paying.map(|source| (source.per_day, source.cost))))
+        });
+        median.map_or(Money(1), |cost| Money((cost * Money::MAJOR as f64).round() as u64))
     }
 
     /// Returns every body that can be the last to approve a proposal of this source and cost, on any way through its route.

@@ -24,7 +24,7 @@ mod organisation;
 mod panels_and_elections;
 mod people;
 mod protest;
-mod reference_cost;
+pub(super) mod reference_cost;
 mod rounded_shares;
 mod routes;
 mod shared;

@@ -209,7 +209,7 @@ impl World<'_> {
     }
 
     /// Returns whether an objection or an audit waits for a body, or an item that came by this tick and has not been taken up.
-    fn has_business(&self, body: BodyId, notified_by: Tick) -> bool {
+    pub(crate) fn has_business(&self, body: BodyId, notified_by: Tick) -> bool {
         let mut stages = self.agendas.bodies[body.idx()].items.iter().map(|slot| self.stage_state(*slot));
         stages.any(|stage| !stage.tabled && stage.opened <= notified_by)
             || self.objections.await_meeting_of(body)

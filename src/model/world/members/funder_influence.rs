@@ -147,7 +147,7 @@ impl World<'_> {
     }
 
     /// What a funder would be paid if it left today: nothing while nobody may.
-    fn payout_if_leaving(&self, funder: usize) -> Money {
+    pub(in crate::world) fn payout_if_leaving(&self, funder: usize) -> Money {
         let right = &self.scenario.organisation.exit;
         let is_there = self.parties.active[self.treasury.funders()[funder].party.idx()];
         if !is_there || self.now.0 < right.lock_up.0 {

@@ -3,5 +3,6 @@
 pub(super) mod execution;
 pub(super) mod instalments;
 pub(super) mod limits;
+mod outlook;
 pub(super) mod stakes;
 pub(super) mod treasury;

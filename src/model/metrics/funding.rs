@@ -1,0 +1,118 @@
+//! When the money runs out, and how much of the planned spending depends on the largest funder.
+
+use super::{Better, Metric, Topic, Unit, Value};
+use crate::reuse::ReusableBuffer;
+use crate::scenario::Scenario;
+use crate::world::World;
+use folkmoot_base::units::{Money, Tick, Ticks, share_of};
+
+/// Calendar months, so that a run of two years has 24.
+const DAYS_PER_MONTH: f64 = 365.25 / 12.0;
+
+/// The id of the month in which the money runs out.
+pub const MONEY_RUNS_OUT_MONTH: &str = "money_runs_out_month";
+
+/// See the module.
+pub const METRICS: &[Metric] = &[
+    Metric {
+        id: MONEY_RUNS_OUT_MONTH,
+        name: "month in which the money runs out",
+        unit: Unit::Count,
+        definition: "Month of the run, counted from 1, from which on a request of median cost could no longer be paid; no value \
+                     unless the run ended without money.",
+        value: Value::OfRun(|r| r.funding.ran_out().map(|tick| month_of(r.scenario, tick))),
+        ..Metric::with_defaults(Topic::Health, "guides: resource flow")
+    },
+    Metric {
+        id: "funder_shortfall",
+        name: "shortfall if the largest funder leaves",
+        unit: Unit::Share,
+        better: Better::Down,
+        is_headline: true,
+        definition: "Share of the spending planned until the end of the run that would be unfunded if the largest funder left at \
+                     the worst time; 0 if there is no funder.",
+        value: Value::OfRun(|r| Some(r.funding.shortfall())),
+        ..Metric::with_defaults(Topic::Power, "guides: accountability mismatches; the first day and every reporting date")
+    },
+];
+
+/// Returns the number of the last month of a run, counted as in `money_runs_out_month`.
+pub fn last_month(scenario: &Scenario) -> f64 {
+    month_of(scenario, Tick(scenario.horizon.0.saturating_sub(1)))
+}
+
+fn month_of(scenario: &Scenario, tick: Tick) -> f64 {
+    (scenario.clock.days(Ticks(tick.0)) / DAYS_PER_MONTH).floor() + 1.0
+}
+
+/// The money for the rest of the run on one date, in major units.
+#[derive(Clone, Copy, Debug)]
+struct Prospect {
+    with_funder: f64,
+    without_funder: f64,
+    ticks_left: f64,
+}
+
+/// The part of a record about how long the money lasts.
+#[derive(Clone, Debug, Default)]
+pub(super) struct FundingRecord {
+    median_request: Money,
+    /// The first tick of the present spell in which a median request cannot be paid.
+    short_since: Option<Tick>,
+    /// Whether the money that was still to come at the last reporting date would end that spell.
+    expects_enough: bool,
+    /// One for each date on which the largest funder was a member.
+    prospects: Vec<Prospect>,
+    /// Money committed, spent or diverted per tick until the last of those dates. Its leaving would lower the later figure.
+    outlay_per_tick: f64,
+}
+
+impl FundingRecord {
+    pub fn new(scenario: &Scenario) -> FundingRecord {
+        FundingRecord { median_request: scenario.median_request_cost(), ..FundingRecord::default() }
+    }
+
+    /// Returns an empty record for another run, with this one's buffer.
+    pub fn emptied(&mut self) -> FundingRecord {
+        FundingRecord { median_request: self.median_request, prospects: self.prospects.emptied(), ..FundingRecord::default() }
+    }
+
+    /// Takes in the state after the tick `now`.
+    #[inline]
+    pub fn observe(&mut self, world: &World, now: Tick) {
+        let is_short = world.spendable_money() < self.median_request && world.treasury().paid_in().0 > 0;
+        self.short_since = is_short.then(|| self.short_since.unwrap_or(now));
+        if now == Tick(0) {
+            self.take_stock(world);
+        }
+    }
+
+    /// Looks ahead from a reporting date.
+    pub fn take_stock(&mut self, world: &World) {
+        if self.short_since.is_some() {
+            self.expects_enough = world.spendable_money().major() + world.expected_payments() >= self.median_request.major();
+        }
+        let Some(outlook) = world.funding_outlook() else { return };
+        let (pool, now) = (world.treasury(), world.now().0);
+        self.outlay_per_tick = (pool.committed() + pool.spent() + pool.diverted()).major() / f64::from(now.max(1));
+        self.prospects.push(Prospect {
+            with_funder: outlook.available,
+            without_funder: (outlook.available - outlook.at_risk).max(0.0),
+            ticks_left: f64::from(world.scenario().horizon.0.saturating_sub(now)),
+        });
+    }
+
+    /// Returns the tick from which on the organisation has been out of money; `None` if it is not.
+    pub fn ran_out(&self) -> Option<Tick> {
+        self.short_since.filter(|_| !self.expects_enough)
+    }
+
+    /// Plans continue the mean outlay as far as the money would last with the funder, so what is unfunded anyway does not count.
+    /// The worst time is that at which most money would be missing: in the last days, a large share can be a small sum.
+    fn shortfall(&self) -> f64 {
+        let planned = |prospect: &Prospect| prospect.with_funder.min(self.outlay_per_tick * prospect.ticks_left);
+        let unfunded = |prospect: &Prospect| (planned(prospect) - prospect.without_funder).max(0.0);
+        let worst = self.prospects.iter().rev().max_by(|one, other| unfunded(one).total_cmp(&unfunded(other)));
+        worst.and_then(|prospect| share_of(unfunded(prospect), planned(prospect))).unwrap_or(0.0)
+    }
+}

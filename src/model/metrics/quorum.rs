@@ -1,0 +1,71 @@
+//! How often meetings miss their quorum while business waits for them.
+
+use super::{Better, Metric, Topic, Unit, Value};
+use crate::event::Event;
+use crate::world::World;
+use folkmoot_base::units::{BodyId, share_of};
+
+/// See the module.
+pub const METRICS: &[Metric] = &[Metric {
+    id: "missed_quorum_share",
+    name: "meetings without a quorum",
+    unit: Unit::Share,
+    better: Better::Down,
+    definition: "Share of a body's meetings with business that missed their quorum, for the body where it is highest; an \
+                 adjourned meeting counts once, when it is reconvened. 0 if none missed it.",
+    value: Value::OfRun(|r| Some(r.quorums.largest_missed_share())),
+    ..Metric::with_defaults(Topic::Speed, "guides: quorum")
+}];
+
+/// A body's meetings for which there was business.
+#[derive(Clone, Copy, Debug, Default)]
+struct MeetingCounts {
+    n_held: u32,
+    n_missed: u32,
+}
+
+/// The part of a record about the quorums of meetings.
+#[derive(Clone, Debug)]
+pub(super) struct QuorumRecord {
+    by_body: Vec<MeetingCounts>,
+    /// The body whose meeting has its quorum, and has not yet taken up anything.
+    sitting: Option<BodyId>,
+}
+
+impl QuorumRecord {
+    pub fn new(n_bodies: usize) -> QuorumRecord {
+        QuorumRecord { by_body: vec![MeetingCounts::default(); n_bodies], sitting: None }
+    }
+
+    /// Takes in an event after the warm-up.
+    #[inline]
+    pub fn take_in(&mut self, world: &World, event: &Event) {
+        match *event {
+            Event::Met(body, _, is_quorate) => {
+                self.sitting = is_quorate.then_some(body);
+                self.by_body[body.idx()].n_missed += u32::from(!is_quorate && world.has_business(body, world.now()));
+            }
+            Event::Adjourned(body, _) => {
+                let counts = &mut self.by_body[body.idx()];
+                counts.n_missed = counts.n_missed.saturating_sub(1);
+            }
+            Event::Tabled(..) | Event::Judged(..) | Event::AuditOrdered(_) => {
+                if let Some(body) = self.sitting.take() {
+                    self.by_body[body.idx()].n_held += 1;
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// Ends a tick, so that nothing later is taken for the business of today's meeting.
+    #[inline]
+    pub fn end_tick(&mut self) {
+        self.sitting = None;
+    }
+
+    fn largest_missed_share(&self) -> f64 {
+        let share = |counts: &MeetingCounts| share_of(f64::from(counts.n_missed), f64::from(counts.n_missed + counts.n_held));
+        self.by_body.iter().filter_map(share).fold(0.0, f64::max)
+    }
+}
