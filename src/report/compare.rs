@@ -124,12 +124,13 @@ impl Serialize for CompareReport<'_> {
     }
 }
 
-fn contrast_json(&Contrast { paired, p_holm, .. }: &Contrast) -> Value {
+fn contrast_json(&Contrast { paired, p_holm, no_credit, .. }: &Contrast) -> Value {
     let means = json!({
         "a": paired.map(|paired| paired.a),
         "b": paired.map(|paired| paired.b),
         "difference": paired.map(|paired| paired.difference),
         "method": paired.and_then(|paired| paired.interval).map(|interval| interval.method.name()),
+        "no_credit": no_credit,
     });
     merge(json::difference(paired, p_holm), means)
 }

@@ -27,6 +27,7 @@
 //! | `validate` | [`validate::ValidateReport`] |
 //! | `verify` | [`verify::VerifyReport`] |
 
+pub(crate) mod alerts;
 pub mod brief;
 pub mod check;
 pub(crate) mod command_line;

@@ -29,24 +29,27 @@ Examples:
       --with 'A week to object:decisions.operational.route.review.optimistic.window=\"7 days\"'
 
 The page recommends a rule set, and states its drawbacks and the assumptions behind the choice.
-A rule set that does not work is out, whatever the priorities: it ends in a standstill clearly more
-often than another, or delivers less than half of the best positive value. Among the rest, the first
-difference that is significant and larger than its threshold decides, in the order of --priority.
-Thresholds are 5 percentage points unless stated:
-  power      the top member's formal power; groups that can block all work (half a group on
-             average); decisions that teams take alone; dependence on the largest funder
+Gains and drawbacks are measured against the first rule set, so put the present rules first.
+A rule set that does not work is out, whatever the priorities: its meetings hardly ever reach their
+quorum, it ends in a standstill clearly more often than another, or it delivers less than half of
+the best positive value. Among the rest, the first difference that is significant and larger than
+its threshold decides, in the order of --priority. A lead that comes from doing less, or from
+running out of money, earns no credit. Thresholds are 5 percentage points unless stated:
+  power      the top member's power over spending; decisions that teams take alone; the shortfall
+             if the largest funder leaves
   delivery   value delivered (5 %); requests left undecided, or unfunded (15 points); good requests
              rejected; bad ideas funded
-  safety     runs that end in a standstill (10 points); money lost to theft and audits (1 % of all
-             money); funders who leave
+  safety     runs that end in a standstill, or without money (10 points); money lost to theft and
+             audits (1 % of all money); funders who leave
   speed      the typical wait (1 day); the long wait (7 days)
 Each assumption is halved and doubled for all rule sets, using common random numbers. The page shows
 the assumptions that would change the recommendation, or remove a lead that it claims.
 
 With --json: {rule_sets, recommendation: {rule_set, runner_up, tied, unworkable, priority,
-decided_by, is_sure, loses_on}, priority, other_orders: [{priority, rule_set}], rows: [{id, label,
-priority, more_is_better, threshold, is_shown, values: [{value, interval, text, tick}]}],
-power_balance, sensitivity: {n_varied, reversals}, page, results}. The page is written too.
+decided_by, is_sure, loses_on, compared_with}, priority, other_orders: [{priority, rule_set}], rows:
+[{id, label, note, priority, more_is_better, threshold, is_shown, values: [{value, interval, text,
+tick}]}], power_balance, sensitivity: {n_varied, reversals}, page, results}. The page is written
+too.
 
 `title = \"Partners can object\"`, `currency = \"€\"` and a `[names]` table in a scenario set labels.
 The result folder contains brief.html, which is self-contained, and also brief.pdf and brief.png if

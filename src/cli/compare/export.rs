@@ -1,6 +1,6 @@
 //! The two tables and the plots of `compare --out`.
 
-use super::verdict::{format_difference, is_significant, is_verdict_metric, lead_rank};
+use super::verdict::{format_difference, is_significant, is_verdict_metric, lead_rank, metric_name};
 use crate::cli::Output;
 use crate::cli::number_format::{difference_suffix, header_row};
 use crate::experiment::compare::{Change, Contrast, Pair, contrasts};
@@ -42,7 +42,9 @@ const MAX_PLOTTED_DIFFERENCES: usize = 30;
 /// Quotes two of the plotted headline metrics that differ significantly: the first, and the first that goes the other way or
 /// else the next.
 fn headline_differences(report: &CompareReport, rows: &[(&Contrast, Effect)]) -> String {
-    let is_quotable = |(contrast, effect): &&(&Contrast, Effect)| effect.sure && is_verdict_metric(report, contrast);
+    let is_quotable = |(contrast, effect): &&(&Contrast, Effect)| {
+        effect.sure && contrast.no_credit.is_none() && is_verdict_metric(report, contrast)
+    };
     let mut quotable: Vec<&(&Contrast, Effect)> = rows.iter().filter(is_quotable).collect();
     let Some(((_, first), others)) = quotable.split_first_mut().map(|(first, others)| (*first, others)) else {
         return "no headline metric differs significantly".to_owned();
@@ -63,13 +65,13 @@ fn contrast_plot<'t>(report: &'t CompareReport, pair: &Pair, command: &'t str) -
         let paired = contrast.paired.filter(|paired| paired.p.is_some_and(|p| p < 1.0))?;
         let interval = paired.interval?;
         Some(Effect {
-            name: crate::metrics::name(&metric.id),
+            name: metric_name(report, &metric.id),
             difference: paired.difference,
             low: interval.low,
             high: interval.high,
             spread: paired.spread(),
             words: format_difference(report, contrast) + difference_suffix(metric.unit),
-            better: metric.better.more().map(|more| if more { paired.difference > 0.0 } else { paired.difference < 0.0 }),
+            better: metric.better.more().filter(|_| contrast.no_credit.is_none()).map(|more| more == (paired.difference > 0.0)),
             sure: is_significant(contrast),
         })
     };

@@ -27,10 +27,11 @@ Examples:
   folkmoot compare partnership.toml funder_control.toml \\
       --metrics harm_passed_share,delay_median_days --out output/comparison
 
-The output starts with a verdict on the headline metrics, and the balance of power under each rule
-set. The table shows ten rows: the headline metrics that differ significantly, and the largest other
-differences relative to the variation between runs. --all shows every row, and so does --metrics for
-the metrics that it names.
+The output says first if the money runs out, or meetings hardly ever reach their quorum. A verdict
+on each rule set against the first follows, and the balance of power under each. The table shows ten
+rows: the headline metrics that differ significantly, and the largest other differences relative to
+the variation between runs. --all shows every row, and so does --metrics for the metrics that it
+names.
 
 All rule sets use common random numbers and the seed of the first scenario, so in each run the same
 members face the same ideas. The columns are:
@@ -42,7 +43,8 @@ members face the same ideas. The columns are:
               1 if the bodies differ, often 10 or more for a change within one mechanism
   p           two-sided p value (McNemar's for yes/no metrics), Holm-adjusted over all metrics and
               pairs; a difference is significant if p is at most 0.05
-  best        share of runs in which each rule set is best; ties are split
+  best        share of runs in which each rule set is best; ties are split. `no credit` if the lead
+              comes from doing less, running out of money or missing quorums
 
 An interval covers the true difference in about 95 % of comparisons. For a metric with rare
 outliers, such as capture_day, coverage with 20 runs is only 55 to 70 %. No interval accounts for
@@ -61,7 +63,8 @@ plots/contrasts_A_B, plots/power and plots/front as SVG and PNG. With --json one
   {seed, replicates, model_version,
    scenarios: [{label, scenario, command, runs_failed, power_balance}],
    metrics: {id: {n, best: [share]}},
-   pairs: [{a, b, metrics: {id: {n, a, b, difference, low, high, method, variance_ratio, p, p_holm}},
+   pairs: [{a, b, metrics: {id: {n, a, b, difference, low, high, method, variance_ratio, p, p_holm,
+     no_credit}},
      warning, fates: {submitted_a, submitted_b, matched, changed, changes: [{from, to, n, harmful,
        parted_a, parted_b, example: {replicate, proposal, told_a, told_b, trace_a, trace_b}}]}}]}
 or {error: {place, found, expected, hint}}.";

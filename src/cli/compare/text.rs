@@ -17,8 +17,7 @@ const MAX_LISTED_CHANGES: usize = 6;
 pub fn render(report: &CompareReport, all: bool) -> String {
     let first = &report.variants[0].scenario;
     let (n, days) = (report.replicates, words::length(first.clock, first.horizon));
-    let mut text: String =
-        report.comparison.pairs.iter().map(|pair| wrapped(&verdict::describe_verdict(report, pair), "") + "\n").collect();
+    let mut text: String = verdict::describe_findings(report).iter().map(|paragraph| wrapped(paragraph, "") + "\n").collect();
     for (letter, variant) in ('A'..).zip(report.variants) {
         text += &format!("{letter}  {}: {}\n", variant.label, variant.run_command(n));
     }
@@ -90,7 +89,8 @@ fn contrast_row(report: &CompareReport, pair: &Pair, contrast: &Contrast) -> [St
     let ratio = paired.variance_ratio.map_or_else(String::new, |ratio| format!("x{}", value(Unit::Count, ratio)));
     let best =
         pair.of.map(|which| standing.best.get(which).map(|share| format!("{} {}", letter(which), format::whole_percent(*share))));
-    let best = best.into_iter().flatten().collect::<Vec<String>>().join(", ");
+    let best =
+        if contrast.no_credit.is_some() { "no credit".to_owned() } else { Vec::from_iter(best.into_iter().flatten()).join(", ") };
     let p = contrast.p_holm.map_or_else(String::new, format::p_value);
     [metric.id.clone(), a, b, format_difference(report, contrast), format::count(paired.n), ratio, p, best]
 }
@@ -98,7 +98,10 @@ fn contrast_row(report: &CompareReport, pair: &Pair, contrast: &Contrast) -> [St
 /// In what share of runs each is best, where there are more than two.
 fn render_best_run_shares(report: &CompareReport, all: bool) -> String {
     let head = ["metric".to_owned(), (0..report.variants.len()).map(|which| format!("{:<6}", letter(which))).collect()];
-    let listed = report.comparison.standings.iter().filter(|standing| all || standing.metric.is_headline);
+    let contrasts = || report.comparison.pairs.iter().flat_map(|pair| &pair.contrasts);
+    let earns_credit = |metric: usize| contrasts().all(|contrast| contrast.metric != metric || contrast.no_credit.is_none());
+    let credited = report.comparison.standings.iter().enumerate().filter(|(metric, _)| earns_credit(*metric));
+    let listed = credited.map(|(_, standing)| standing).filter(|standing| all || standing.metric.is_headline);
     let rows = listed.filter(|standing| !standing.best.is_empty()).map(|standing| {
         let shares = standing.best.iter().map(|share| format::whole_percent(*share));
         [standing.metric.id.clone(), shares.map(|share| format!("{share:<6}")).collect()]

@@ -1,15 +1,18 @@
 //! Selects the differences that matter most, and states them in the verdict that opens the text output.
 
 use crate::cli::number_format::{count, difference_suffix, display_factor, in_currency};
+use crate::experiment::brief::Row;
 use crate::experiment::compare::{Contrast, LEVEL, Pair};
 use crate::metrics::{self, NET_LOSS, Unit, control_metrics};
 use crate::report::CompareReport;
+use crate::report::alerts::describe_alerts;
+use crate::report::brief::numbers::describe_shortfall_period;
 use folkmoot_base::format;
 
 const GROSS_LOSS: &str = "drained_share";
 
 /// The metrics of power and throughput that come first, before the money lost.
-const LEADING: [&str; 4] = ["formal_power_top", "delivered_value_per_month", "delay_median_days", "funder_dependence"];
+const LEADING: [&str; 4] = ["formal_power_top", "delivered_value_per_month", "delay_median_days", "funder_shortfall"];
 
 /// Rows of the table without `--all`.
 const MAX_ROWS: usize = 10;
@@ -17,15 +20,39 @@ const MAX_ROWS: usize = 10;
 /// Differences that the verdict states; it only counts the rest.
 const MAX_STATED_DIFFS: usize = 5;
 
+/// Returns the opening paragraphs: what must be said first, and a verdict on each rule set against the first.
+pub fn describe_findings(report: &CompareReport) -> Vec<String> {
+    let scenarios = Vec::from_iter(report.variants.iter().map(|variant| &variant.scenario));
+    let names = Vec::from_iter(report.variants.iter().map(|variant| variant.label.clone()));
+    let alerts = describe_alerts(&scenarios, &names, &|set, id| Some(report.comparison.summaries.get(set)?.get(id)?.mean));
+    let pairs = report.comparison.pairs.iter().filter(|pair| pair.of[0] == 0);
+    alerts.into_iter().chain(pairs.map(|pair| describe_verdict(report, pair))).collect()
+}
+
+/// Returns what a metric is called: a criterion of the brief has its label, and a measure of dependence its period too.
+pub fn metric_name(report: &CompareReport, id: &str) -> String {
+    let Some(row) = Row::EVERY.iter().find(|row| row.id() == id) else { return metrics::name(id) };
+    let scenarios = Vec::from_iter(report.variants.iter().map(|variant| &variant.scenario));
+    match row {
+        Row::Shortfall => format!("{} ({})", row.name(), describe_shortfall_period(&scenarios)),
+        Row::Dependence => {
+            format!("{} ({} days)", row.name(), format::short(scenarios[0].organisation.leverage.horizon.in_days()))
+        }
+        _ => row.name(),
+    }
+}
+
 /// States in one or two sentences which headline metrics differ significantly, in which direction and by how much.
 ///
 /// Metrics chosen with `--metrics` take the place of the headline metrics.
-pub fn describe_verdict(report: &CompareReport, pair: &Pair) -> String {
+fn describe_verdict(report: &CompareReport, pair: &Pair) -> String {
     let [a, b] = report.labels(pair);
     let kind = if report.has_chosen_metrics { "chosen" } else { "headline" };
     let significant = ranked_differences(pair).into_iter().filter(|contrast| is_significant(contrast));
     let (mut main, others): (Vec<_>, Vec<_>) = significant.partition(|contrast| is_verdict_metric(report, contrast));
-    main.sort_by_key(|contrast| (lead_rank(report, contrast), report.metric(contrast).better.more().is_none()));
+    main.sort_by_key(|contrast| {
+        (contrast.no_credit.is_some(), lead_rank(report, contrast), report.metric(contrast).better.more().is_none())
+    });
     if main.is_empty() {
         let runs = count(report.replicates as usize, "run", "runs");
         let none = format!("No {kind} metric differs significantly between {a} and {b} in {runs}.");
@@ -36,7 +63,8 @@ pub fn describe_verdict(report: &CompareReport, pair: &Pair) -> String {
     }
     let number = count(main.len(), &format!("{kind} metric"), &format!("{kind} metrics"));
     let lead = if main.len() > MAX_STATED_DIFFS { ", among them" } else { "" };
-    let stated: Vec<String> = main.iter().take(MAX_STATED_DIFFS).map(|contrast| describe_difference(report, contrast)).collect();
+    let stated: Vec<String> =
+        main.iter().take(MAX_STATED_DIFFS).map(|contrast| describe_difference(report, pair, contrast)).collect();
     let is_unchanged_loss = |contrast: &Contrast| {
         is_loss(report, contrast) && !is_significant(contrast) && contrast.paired.is_some_and(|loss| loss.a.max(loss.b) > 0.0)
     };
@@ -96,20 +124,25 @@ fn is_loss(report: &CompareReport, contrast: &Contrast) -> bool {
     [NET_LOSS, GROSS_LOSS].contains(&report.metric(contrast).id.as_str()) && is_verdict_metric(report, contrast)
 }
 
-/// Formats one difference: `median wait for a decision, 41.9 days longer (worse)`.
-fn describe_difference(report: &CompareReport, contrast: &Contrast) -> String {
+/// Formats one difference: `typical wait for a decision, 41.9 days longer (worse)`.
+fn describe_difference(report: &CompareReport, pair: &Pair, contrast: &Contrast) -> String {
     let metric = report.metric(contrast);
     let is_higher = contrast.paired.is_some_and(|paired| paired.difference > 0.0);
     let difference = format_difference(report, contrast);
     let size = difference.split(" (").next().unwrap_or_default().trim_start_matches(['+', '-']);
     let (up, down) = if matches!(metric.unit, Unit::Days) { ("longer", "shorter") } else { ("higher", "lower") };
     let direction = if is_higher { up } else { down };
-    let judgement = metric.better.more().map_or("", |more| if more == is_higher { " (better)" } else { " (worse)" });
+    let judgement = match (metric.better.more().map(|more| more == is_higher), contrast.no_credit) {
+        (Some(is_better), Some(why)) => format!(" (no credit: {} {})", report.labels(pair)[usize::from(is_better)], why.reason()),
+        (Some(true), None) => " (better)".to_owned(),
+        (Some(false), None) => " (worse)".to_owned(),
+        (None, _) => String::new(),
+    };
     // Value has no unit that a reader knows.
-    let of_value = contrast.paired.filter(|value| metric.unit == Unit::MeritPerMonth && value.a > 0.0 && value.b > 0.0);
-    let relative = of_value.map(|value| format::whole_percent(value.difference.abs() / value.a));
-    let size = relative.unwrap_or_else(|| format!("{size}{}", difference_suffix(metric.unit)));
-    format!("{}, {size} {direction}{judgement}", metrics::name(&metric.id))
+    let relative = contrast.paired.filter(|_| metric.unit == Unit::MeritPerMonth).and_then(|value| value.relative_change());
+    let absolute = || format!("{size}{}", difference_suffix(metric.unit));
+    let size = relative.map_or_else(absolute, |change| format::whole_percent(change.abs()));
+    format!("{}, {size} {direction}{judgement}", metric_name(report, &metric.id))
 }
 
 /// The difference with a sign and its interval, all three with the digits that help the largest. Shares are in points.

@@ -46,7 +46,7 @@ The last three are computed for up to 20 seats. Indices are exact if counting ta
 and otherwise sampled, with 95 % intervals; the output states which method was used.
 
 For a scenario, the output starts with the balance of power that `run` reports: formal power,
-decisions swung and dependence on a funder, as means over simulated runs.
+decisions swung and reserves short within the horizon, as means over simulated runs.
 
 In the two parts that follow, every member is assumed to vote for or against, with the weights at
 the start of replicate 0. The first covers all stages together, for each kind and size of decision:

@@ -5,7 +5,7 @@ use crate::cli::trace_text::wrapped;
 use crate::metrics::{GroupBalance, PowerBalance};
 use crate::scenario::Scenario;
 use crate::story::plan_in_words;
-use crate::text::message_line;
+use crate::text::{capital, message_line};
 use folkmoot_base::format::whole_percent;
 
 /// The most groups in a table.
@@ -24,7 +24,10 @@ pub fn legend(balance: &PowerBalance, with_reserves: bool) -> String {
          differently without the group."
     );
     if with_reserves {
-        text += " Dependence is the share of planned spending that would be unfunded if the group's largest funder left.";
+        text += &format!(
+            " {}: the share of the spending planned for those days that would be unfunded if the group's largest funder left.",
+            capital(&balance.reserves_label())
+        );
     }
     text
 }
@@ -47,14 +50,14 @@ pub fn render_attack_notice(scenario: &Scenario) -> String {
 
 /// Renders a row for each group; of more than `max_groups`, for those with most power or money.
 pub fn render_table(balance: &PowerBalance, with_reserves: bool, max_groups: usize) -> String {
-    let [money, formal, swung, reserves] = PowerBalance::LABELS;
+    let [money, formal, swung, _] = PowerBalance::LABELS;
     let columns: [(&str, bool, fn(&GroupBalance) -> Option<f64>); 6] = [
         (money, true, |group| group.money_given),
         (formal, true, |group| group.formal_power),
         ("indirect power", balance.has_indirect_power(), |group| group.indirect_power),
         ("can stop alone", true, |group| group.veto_share),
         (swung, true, |group| group.decisions_swung),
-        (reserves, with_reserves, |group| group.dependence),
+        ("reserves short", with_reserves, |group| group.dependence),
     ];
     let columns = || columns.iter().filter(|(_, is_shown, _)| *is_shown);
     let size = |group: &GroupBalance| columns().filter_map(|(.., share)| share(group)).fold(0.0, f64::max);

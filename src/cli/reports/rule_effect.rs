@@ -192,10 +192,9 @@ fn side_effect_differences(
     if by_kind.is_empty() { overall.collect() } else { by_kind }
 }
 
-/// States the change in the value delivered: in percent if both values are positive.
+/// States the change in the value delivered: in percent, unless that would mislead.
 fn describe_value(rule: &str, value: &Paired) -> String {
-    let size =
-        (value.a > 0.0 && value.b > 0.0).then(|| format!("{} % ", format_effect_size(100.0 * value.difference.abs() / value.a)));
+    let size = value.relative_change().map(|change| format!("{} % ", format_effect_size(100.0 * change.abs())));
     format!(
         "With {rule}, {}{} value is delivered.",
         size.unwrap_or_default(),

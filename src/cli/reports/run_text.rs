@@ -10,6 +10,7 @@ use crate::experiment::RunResults;
 use crate::folder::Finding;
 use crate::metrics::{Column, Topic, Unit, control_metrics, is_formal_power};
 use crate::report::RunReport;
+use crate::report::alerts::describe_alerts;
 use crate::scenario::Scenario;
 use crate::stats::{Interval, Method, Summary};
 use crate::story::words::length;
@@ -74,8 +75,10 @@ pub(super) fn opening(report: &RunReport, scenario: &Scenario) -> String {
         true => balance_text::render_headline(&report.power_balance),
         false => wrapped(WITHOUT_POWER, ""),
     };
+    let alerts = describe_alerts(&[scenario], &[], &|_, id| metric_mean(&report.results.findings, id));
+    let alerts: String = alerts.iter().map(|alert| wrapped(alert, "")).collect();
     let throughput = describe_throughput(&report.results.findings);
-    format!("{}{cut}\n\n{power}{throughput}{}", lines.join("\n"), balance_text::render_attack_notice(scenario))
+    format!("{}{cut}\n\n{alerts}{power}{throughput}{}", lines.join("\n"), balance_text::render_attack_notice(scenario))
 }
 
 /// States how many runs the figures rest on.

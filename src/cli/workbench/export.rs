@@ -42,12 +42,14 @@ pub fn download(format: Format, pair: &Pair, threads: usize) -> Result<Vec<u8>, 
 
 /// Returns one row per replicate and rule set, with the criteria of the results table.
 fn trials_csv(pair: &Pair, threads: usize) -> Result<Vec<u8>, Rejection> {
-    let mut rows =
-        vec![Vec::from_iter(["rule_set", "replicate"].into_iter().chain(Row::COMPARED.map(Row::id)).map(str::to_owned))];
+    let mut rows = vec![Vec::from_iter(
+        ["rule_set", "replicate"].into_iter().chain(Row::EVERY.iter().map(|row| row.id())).map(str::to_owned),
+    )];
     for (name, scenario) in ["baseline", "draft"].into_iter().zip(pair.scenarios()) {
         let trials = Trials::run(std::slice::from_ref(scenario), 0..MAX_TRIALS as u64, threads, &STOP)?.unwrap_or_default();
         rows.extend((0..trials.n()).map(|at| {
-            let values = Row::COMPARED.map(|row| trials.value(0, at, row).map_or_else(String::new, |value| value.to_string()));
+            let values =
+                Row::EVERY.iter().map(|row| trials.value(0, at, *row).map_or_else(String::new, |value| value.to_string()));
             [name.to_owned(), at.to_string()].into_iter().chain(values).collect()
         }));
     }

@@ -6,35 +6,39 @@ use crate::experiment::brief::{Reply, Row, Trials, bounds};
 use crate::export::brief::{Appendix, Set};
 use crate::folder::csv_table;
 
-/// Returns a criterion's name, the id of its metric and its unit.
-fn criterion_labels(row: Row) -> [&'static str; 3] {
+/// Returns the id of the metric behind a criterion.
+fn metric_id(row: Row) -> &'static str {
     match row {
-        Row::Taken => ["money stolen", "money_diverted", "major units"],
-        Row::Paid => ["dishonest requests paid", "harm_passed_share_adversary", "% of those made"],
-        Row::Harmful => ["harmful requests in good faith paid", "harm_passed_share_honest", "% of those made"],
-        Row::Stopped => ["good requests stopped", "good_blocked_share", "% of those made"],
-        Row::Open => ["requests left undecided", "open_at_horizon_share", "% of those made"],
-        Row::Unpaid => ["accepted, but no money left", "unfunded_share", "% of those accepted"],
-        Row::Wait => ["wait for a decision", "delay_median_days", "days, median of a trial"],
-        Row::Long => ["long waits", "delay_p90_days", "days, nine in ten of a trial"],
-        Row::Failed => ["organisations that fail", "survived", "% of trials"],
-        Row::Power => ["formal power of the top member", row.id(), "%"],
-        Row::Blockers => ["groups that can block all work", row.id(), "count"],
-        Row::Autonomy => ["decisions that teams take alone", row.id(), "% of decisions"],
-        Row::Dependence => ["dependence on a funder", row.id(), "% of planned spending"],
-        Row::Value => ["value delivered", row.id(), "merit per 30 days"],
-        Row::Left => ["funders who left", row.id(), "% of funders"],
+        Row::Taken => "money_diverted",
+        Row::Failed => "survived",
+        _ => row.id(),
     }
 }
 
-/// As [`criterion_labels`], but the money lost is named for what it is under sanctions, audits or instalments.
-fn labels_in(context: &Context, row: Row) -> [&'static str; 3] {
-    match row {
-        Row::Taken if !context.controls.is_empty() => {
-            ["money lost", "money_diverted - money_recovered + control_cost", "major units"]
-        }
-        _ => criterion_labels(row),
-    }
+/// Returns a criterion's name, the metrics from which it is computed and its unit.
+fn labels_in(context: &Context, row: Row) -> [String; 3] {
+    let name = if row == Row::Dependence { context.balances[0].reserves_label() } else { row.name() };
+    let metric = match row {
+        Row::Taken if !context.controls.is_empty() => "money_diverted - money_recovered + control_cost",
+        _ => metric_id(row),
+    };
+    let unit = match row {
+        Row::Taken => "major units",
+        Row::Paid | Row::Harmful | Row::Stopped | Row::Open => "% of those made",
+        Row::Unpaid => "% of those accepted",
+        Row::Wait => "days, median of a trial",
+        Row::Long => "days, nine in ten of a trial",
+        Row::Failed | Row::RunsOut => "% of trials",
+        Row::Power => "%",
+        Row::Blockers => "count",
+        Row::Autonomy => "% of decisions",
+        Row::Dependence => "% of planned spending",
+        Row::Shortfall => "% of the spending planned until the end of the run",
+        Row::Value => "merit per 30 days",
+        Row::Left => "% of funders",
+        Row::Quorum => "% of meetings",
+    };
+    [name, metric.to_owned(), unit.to_owned()]
 }
 
 /// Formats a value of a criterion: shares as percentages, with two decimals below 1 000.
@@ -44,11 +48,11 @@ fn format_value(row: Row, value: f64) -> String {
     format!("{value:.digits$}")
 }
 
-/// Returns the criteria of the appendix: all of them, but those about dishonest requests only if there are any.
+/// Returns the criteria of the appendix: not the blocking groups, and those about dishonest requests only if there are any.
 fn listed_rows(context: &Context) -> impl Iterator<Item = Row> {
     let is_listed =
         |row: &Row| !matches!(row, Row::Taken | Row::Paid) || context.has_attack() || criteria::is_shown(context, *row);
-    criteria::ordered_rows(context).into_iter().filter(is_listed)
+    criteria::ordered_rows(context).into_iter().filter(|row| *row != Row::Blockers).filter(is_listed)
 }
 
 /// Builds the tables of the appendix.
@@ -86,21 +90,21 @@ fn means_table(context: &Context) -> Appendix {
 }
 
 fn differences_table(context: &Context) -> Appendix {
-    let Context { trials, best, .. } = *context;
-    let others: Vec<usize> = (0..trials.sets()).filter(|set| *set != best).collect();
+    let trials = context.trials;
+    let others: Vec<usize> = (1..trials.sets()).collect();
     let cell = |set: usize, row: Row| {
-        let Some(found) = trials.apart(row, [best, set]) else { return "no value".to_owned() };
+        let Some(found) = trials.apart(row, [0, set]) else { return "no value".to_owned() };
         let (low, high) = bounds(&found);
         format!("{} ({} to {})", format_value(row, found.difference), format_value(row, low), format_value(row, high))
     };
     let line = |row: Row| {
-        let [name, threshold] = [labels_in(context, row)[0].to_owned(), format_value(row, trials.matters(row))];
+        let [name, threshold] = [labels_in(context, row)[0].clone(), format_value(row, trials.matters(row))];
         [name].into_iter().chain(others.iter().map(|&set| cell(set, row))).chain([threshold]).collect()
     };
     let head =
         ["what is compared"].into_iter().chain(others.iter().map(|&set| context.names[set].as_str())).chain(["counts above"]);
     Appendix {
-        title: format!("Differences from {}, paired by common random numbers", context.name(best)),
+        title: format!("Differences from {}, paired by common random numbers", context.name(0)),
         head: head.map(str::to_owned).collect(),
         rows: listed_rows(context).map(line).collect(),
     }
@@ -133,9 +137,8 @@ const ADJUSTMENTS: [&str; 2] = ["money_recovered", "control_cost"];
 
 /// Returns a CSV table with one row per run and rule set.
 pub fn trials_csv(trials: &Trials, sets: &[Set]) -> Vec<u8> {
-    let head =
-        ["trial", "rule_set"].map(str::to_owned).into_iter().chain(Row::ALL.map(|row| criterion_labels(row)[1].to_owned()));
-    let further = &Row::COMPARED[Row::ALL.len()..];
+    let head = ["trial", "rule_set"].map(str::to_owned).into_iter().chain(Row::ALL.map(|row| metric_id(row).to_owned()));
+    let further = &Row::EVERY[Row::ALL.len()..];
     let head = head.chain(ADJUSTMENTS.into_iter().chain(further.iter().map(|row| row.id())).map(str::to_owned));
     let adjustments = Vec::from_iter((0..trials.sets()).map(|set| ADJUSTMENTS.map(|id| trials.control_values(set, id))));
     let record = |trial: usize, set: usize| {

@@ -10,16 +10,13 @@ use crate::text::capital;
 /// Builds the table's rows.
 pub fn comparison_rows(context: &Context) -> Vec<Aspect> {
     let (title, drawbacks) = (finding::title_rows(context), finding::drawbacks(context));
-    let build = |row: Row| {
-        let (label, unit) = criteria::label(context, row);
-        Aspect {
-            label: label.to_owned(),
-            unit,
-            leads: title.contains(&row),
-            cells: cells(context, row),
-            heading: capital(Priority::of(row).name()),
-            is_drawback: drawbacks.iter().any(|(lost, _)| *lost == row),
-        }
+    let build = |row: Row| Aspect {
+        label: row.label().to_owned(),
+        unit: criteria::note(context, row),
+        leads: title.contains(&row),
+        cells: cells(context, row),
+        heading: capital(Priority::of(row).name()),
+        is_drawback: drawbacks.iter().any(|(lost, _)| *lost == row),
     };
     criteria::ordered_rows(context)
         .into_iter()
@@ -35,7 +32,7 @@ pub fn cells(context: &Context, row: Row) -> Vec<Cell> {
     let range = |set: usize| {
         let mut values = trials.values(set, row);
         values.sort_by(f64::total_cmp);
-        let has_range = values.len() > 1 && !matches!(row, Row::Failed | Row::Blockers);
+        let has_range = values.len() > 1 && !matches!(row, Row::Failed | Row::RunsOut | Row::Blockers);
         quantile(&values, 0.05).zip(quantile(&values, 0.95)).filter(|_| has_range)
     };
     let extents = context.sets().flat_map(|set| trials.typical(set, row).into_iter().chain(range(set).map(|(_, high)| high)));
@@ -52,13 +49,12 @@ pub fn cells(context: &Context, row: Row) -> Vec<Cell> {
             bar: on_scale(value.map_or(0.0, |value| if row == Row::Blockers { value.round() } else { value })).min(1.0),
             range: range(set).map(|(low, high)| (on_scale(low), on_scale(high))),
             tick: ticks[set],
-            note: match row {
+            note: criteria::describe_missing_credit(context, row, set).unwrap_or_else(|| match row {
                 Row::Power => power::describe_strongest(context, set),
-                Row::Blockers if value.is_some_and(|n_groups| n_groups < 0.5) => power::describe_veto(&context.scenarios[set]),
-                Row::Blockers => power::name_blockers(context, set).unwrap_or_default(),
                 Row::Value => criteria::describe_harm(context, set),
+                Row::RunsOut => criteria::describe_month(context, set),
                 _ => String::new(),
-            },
+            }),
         }
     };
     context.sets().map(cell).collect()

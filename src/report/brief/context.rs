@@ -4,6 +4,7 @@ use super::numbers::{money, round_to_interval};
 use super::verdict::Verdict;
 use crate::experiment::brief::{Brief, LEVEL, Row, Trials, bounds};
 use crate::metrics::PowerBalance;
+use crate::report::alerts::describe_alerts;
 use crate::scenario::Scenario;
 use crate::stats::t_interval;
 
@@ -18,6 +19,8 @@ pub struct Context<'a> {
     pub best: usize,
     /// The runner-up.
     pub next: usize,
+    /// The rule set against which every gain and drawback is measured: the first, or the runner-up if the first is the best.
+    pub reference: usize,
     pub verdict: Verdict,
     /// The metrics of the sanctions, audits and instalments that any rule set has.
     pub controls: Vec<&'static str>,
@@ -30,8 +33,8 @@ impl<'a> Context<'a> {
         let Brief { trials, choice, .. } = brief;
         let controls = crate::metrics::control_metrics(scenarios);
         let balances = scenarios.iter().enumerate().map(|(set, scenario)| trials.power_balance(set, scenario)).collect();
-        let (best, next) = (choice.best, choice.next);
-        Context { scenarios, names, brief, trials, best, next, verdict: Verdict::new(brief), controls, balances }
+        let (best, next, reference) = (choice.best, choice.next, choice.reference());
+        Context { scenarios, names, brief, trials, best, next, reference, verdict: Verdict::new(brief), controls, balances }
     }
 
     /// Returns the indices of the rule sets.
@@ -42,6 +45,12 @@ impl<'a> Context<'a> {
     /// Returns the recommended rule set; `None` if the best ones tie.
     pub fn recommended(&self) -> Option<usize> {
         self.verdict.is_clear().then_some(self.best)
+    }
+
+    /// Returns what the page says first: that the money runs out, or that meetings hardly ever reach their quorum.
+    pub fn alerts(&self) -> Vec<String> {
+        let names = Vec::from_iter(self.sets().map(|set| self.name(set)));
+        describe_alerts(&Vec::from_iter(self.scenarios), &names, &|set, id| self.trials.mean_of(set, id))
     }
 
     /// Returns whether any rule set has an adversary.

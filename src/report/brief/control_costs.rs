@@ -22,9 +22,9 @@ pub fn rows(context: &Context) -> Vec<Aspect> {
     costs.filter_map(|(id, label, unit, least, _)| row(context, id, [label, unit], *least)).collect()
 }
 
-/// Says in which costs the recommended rule set is significantly worse than the runner-up; `None` if in none.
+/// Says in which costs the recommended rule set is significantly worse than its reference; `None` if in none.
 pub fn describe_drawbacks(context: &Context) -> Option<String> {
-    let is_worse = |id: &str, least: f64| costs_more(context.trials, id, least, [context.best, context.next]);
+    let is_worse = |id: &str, least: f64| costs_more(context.trials, id, least, [context.best, context.reference]);
     let worse = COSTS.iter().filter(|(id, _, _, least, _)| context.controls.contains(id) && is_worse(id, *least));
     let worse: Vec<String> = worse.map(|cost| cost.4.to_owned()).collect();
     (!worse.is_empty()).then(|| format!("The price: {}.", crate::story::words::list(&worse)))
@@ -36,11 +36,11 @@ fn costs_more(trials: &Trials, id: &str, least: f64, [of, than]: [usize; 2]) -> 
     more.is_some_and(|more| bounds(&more).0 > 0.0 && more.difference >= least)
 }
 
-/// Warns that the runner-up may stand still only because the seats of dismissed members stay empty.
+/// Warns that the reference may stand still only because the seats of dismissed members stay empty.
 pub fn describe_vacancies(context: &Context) -> Option<String> {
     let dismisses = |set: usize| context.scenarios[set].organisation.sanctions.as_ref().is_some_and(|it| it.dismiss.is_some());
-    let name = context.name(context.next);
-    (dismisses(context.next) && !dismisses(context.best))
+    let name = context.name(context.reference);
+    (dismisses(context.reference) && !dismisses(context.best))
         .then(|| format!("With {name} a dismissed member's seat can stay empty: let a successor follow and compare again."))
 }
 

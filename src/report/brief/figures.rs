@@ -17,7 +17,8 @@ pub struct Advice {
     pub runner_up: Option<String>,
     /// The rule sets that tie for first place; empty if one is recommended.
     pub tied: Vec<String>,
-    /// The rule sets that are out whatever the priorities, because they stall or deliver less than half of the best value.
+    /// The rule sets that are out whatever the priorities, because they hardly ever have a quorum, stall, or deliver less than half
+    /// of the best value.
     pub unworkable: Vec<String>,
     /// The priority that decides; `None` too if every other rule set is unworkable.
     pub priority: Option<Priority>,
@@ -27,6 +28,9 @@ pub struct Advice {
     pub is_sure: bool,
     /// The criteria on which another rule set is clearly better.
     pub loses_on: Vec<Row>,
+    /// The rule set against which the page measures gains and drawbacks: the first, or the runner-up if the first is recommended.
+    /// `None` if the best ones tie.
+    pub compared_with: Option<String>,
 }
 
 /// What another order of the priorities recommends.
@@ -55,6 +59,8 @@ pub struct CriterionReport {
     pub is_shown: bool,
     /// One per rule set.
     pub values: Vec<CriterionValue>,
+    /// The small print below its label, such as the period that it covers; may be empty.
+    pub note: String,
 }
 
 /// One criterion under one rule set. Shares are from 0 to 1, money is in currency units and waits are in days.
@@ -93,7 +99,7 @@ pub struct Reversal {
 }
 
 pub fn advice(context: &Context) -> Advice {
-    let Context { trials, names, brief, next, verdict, .. } = *context;
+    let Context { trials, names, brief, next, reference, verdict, .. } = *context;
     let Shortlist { sets, unworkable, .. } = trials.shortlist(trials.priorities());
     let tied = sets.into_iter().filter(|_| !verdict.is_clear());
     Advice {
@@ -104,7 +110,8 @@ pub fn advice(context: &Context) -> Advice {
         priority: brief.choice.decided_by.map(Priority::of).filter(|_| unworkable.len() + 1 < names.len()),
         decided_by: brief.choice.decided_by,
         is_sure: brief.choice.is_sure || verdict == Verdict::Equivalent,
-        loses_on: finding::drawbacks(context).into_iter().map(|(row, _)| row).collect(),
+        loses_on: finding::losses(context).into_iter().map(|(row, _)| row).collect(),
+        compared_with: verdict.is_clear().then(|| names[reference].clone()),
     }
 }
 
@@ -127,12 +134,13 @@ pub fn criterion_reports(context: &Context) -> Vec<CriterionReport> {
         };
         CriterionReport {
             id: row,
-            label: criteria::label(context, row).0.to_owned(),
+            label: row.label().to_owned(),
             priority: Priority::of(row),
             more_is_better: row.is_more_better(),
             threshold: trials.matters(row),
             is_shown: criteria::is_shown(context, row),
             values: comparison_table::cells(context, row).into_iter().enumerate().map(value).collect(),
+            note: criteria::note(context, row),
         }
     };
     criteria::ordered_rows(context).into_iter().map(report).collect()
@@ -142,7 +150,7 @@ pub fn criterion_reports(context: &Context) -> Vec<CriterionReport> {
 pub fn interval(trials: &Trials, set: usize, row: Row) -> Option<Interval> {
     let values = trials.values(set, row);
     match row {
-        Row::Failed => proportion(values.iter().filter(|value| **value >= 0.5).count(), values.len(), LEVEL),
+        Row::Failed | Row::RunsOut => proportion(values.iter().filter(|value| **value >= 0.5).count(), values.len(), LEVEL),
         _ => t_interval(&values, LEVEL),
     }
 }

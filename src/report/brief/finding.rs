@@ -20,20 +20,21 @@ pub fn title_rows(context: &Context) -> Vec<Row> {
     gains(context).into_iter().take(MAX_TITLE_GAINS).collect()
 }
 
-/// Returns the criteria on which the title and the lead say that the recommendation beats the runner-up.
+/// Returns the criteria on which the title and the lead say that the recommendation beats its reference.
 pub fn gains(context: &Context) -> Vec<Row> {
-    let mut gains = context.trials.leads([context.best, context.next]);
-    // The title always names the criterion that decides.
+    let mut gains = context.trials.leads([context.best, context.reference]);
+    // The title names the criterion that decides, if that is a gain.
     if let Some(at) = gains.iter().position(|row| context.verdict == Verdict::Better(*row)).filter(|at| *at >= MAX_TITLE_GAINS) {
         gains[..=at].rotate_right(1);
     }
     gains
 }
 
-/// Returns the criteria on which the recommendation clearly loses, each with a rule set that beats it, the runner-up first.
-pub fn drawbacks(context: &Context) -> Vec<(Row, usize)> {
-    let Context { trials, best, next, verdict, .. } = *context;
-    let rival = |row: Row| [next].into_iter().chain(context.sets()).find(|set| trials.clearly_worse(row, [best, *set]).is_some());
+/// Returns the criteria on which the recommendation clearly loses, each with a rule set that beats it, its reference first.
+pub fn losses(context: &Context) -> Vec<(Row, usize)> {
+    let Context { trials, best, reference, verdict, .. } = *context;
+    let beats = |row: Row, set: usize| set != best && trials.clearly_worse(row, [best, set]).is_some();
+    let rival = |row: Row| [reference].into_iter().chain(context.sets()).find(|set| beats(row, *set));
     let rows = trials.priorities().rows().filter(|_| verdict.is_clear());
     let mut found: Vec<(Row, usize)> = rows.filter_map(|row| Some((row, rival(row)?))).collect();
     // A standstill is never among those left out for lack of space.
@@ -41,12 +42,21 @@ pub fn drawbacks(context: &Context) -> Vec<(Row, usize)> {
     found
 }
 
+/// Returns the losses that the lead names. Each is a difference from the first rule set.
+pub fn drawbacks(context: &Context) -> Vec<(Row, usize)> {
+    losses(context).into_iter().filter(|(_, rival)| context.best == 0 || *rival == 0).collect()
+}
+
 /// Returns the page's title, and the sentences that follow it.
 pub fn headline(context: &Context) -> (String, String) {
-    let Context { trials, best, next, verdict, .. } = *context;
-    let [a, b] = [best, next].map(|set| context.name(set));
+    let Context { trials, best, reference, verdict, .. } = *context;
+    let [a, b] = [best, reference].map(|set| context.name(set));
     let n = format::count(trials.n());
     let (title, mut sentences) = match verdict {
+        Verdict::NoQuorum => (
+            "No rule set can be recommended".to_owned(),
+            vec!["Lower the quorum or raise attendance, and compare again.".to_owned()],
+        ),
         Verdict::Equivalent => {
             ("These rules make no difference here".to_owned(), vec!["No difference is large enough to count.".to_owned()])
         }
@@ -59,35 +69,35 @@ pub fn headline(context: &Context) -> (String, String) {
         }
         Verdict::Better(row) => {
             let mut gains: Vec<String> =
-                gains(context).iter().map(|row| describe_difference(context, *row, [best, next])).collect();
+                gains(context).iter().map(|row| describe_difference(context, *row, [best, reference])).collect();
             let more = gains.split_off(gains.len().min(MAX_TITLE_GAINS));
-            let also = match (trials.sets(), more.is_empty()) {
-                (2, true) => None,
-                (2, false) => Some(format!("It also {}.", list(&more))),
-                (_, true) => Some(format!("That is compared with the runner-up, {b}.")),
-                (_, false) => Some(format!("Compared with the runner-up, {b}, it also {}.", list(&more))),
-            };
+            let also = (!more.is_empty()).then(|| format!("It also {}.", list(&more)));
             let vacancies = control_costs::describe_vacancies(context).filter(|_| row == Row::Failed);
             let sentences = [also, vacancies, describe_drawbacks(context), control_costs::describe_drawbacks(context)];
-            (format!("Choose {a}: it {}", gains.join(" and ")), sentences.into_iter().flatten().collect())
+            // Among three or more, the first rule set can be eliminated by one that is eliminated in turn.
+            let title = match gains.is_empty() {
+                true => format!("Choose {a}, although it has no clear gain over {b}"),
+                false => format!("Choose {a} over {b}: it {}", gains.join(" and ")),
+            };
+            (title, sentences.into_iter().flatten().collect())
         }
     };
-    sentences.extend(power::describe_majority_group(context).into_iter().chain(power::describe_blockers(context)));
-    (title, sentences.join(" "))
+    sentences.extend(power::describe_majority_group(context).into_iter().chain(power::describe_veto(context)));
+    (Vec::from_iter(context.alerts().into_iter().chain([title])).join(" "), sentences.join(" "))
 }
 
 /// Says where the recommendation loses. If it loses nowhere by enough to count, a smaller significant lag is named as such.
 fn describe_drawbacks(context: &Context) -> Option<String> {
-    let Context { trials, best, next, .. } = *context;
+    let Context { trials, best, reference, .. } = *context;
     let mut found = drawbacks(context);
     if found.is_empty() {
-        let lags = |row: &Row| trials.surely_worse(*row, [best, next]).is_some_and(|gap| gap > trials.matters(*row) / 2.0);
-        let row = trials.priorities().rows().filter(|row| *row != Row::Blockers && is_shown(context, *row)).find(lags)?;
-        return Some(format!("It {}, but by too little to count.", describe_difference(context, row, [best, next])));
+        let lags = |row: &Row| trials.surely_worse(*row, [best, reference]).is_some_and(|gap| gap > trials.matters(*row) / 2.0);
+        let row = trials.priorities().rows().filter(|row| is_shown(context, *row)).find(lags)?;
+        return Some(format!("It {}, but by too little to count.", describe_difference(context, row, [best, reference])));
     }
     found.truncate(MAX_DRAWBACKS);
     let drawback = |(row, rival): (Row, usize)| {
-        let than = if rival == next { String::new() } else { format!(" than {}", context.name(rival)) };
+        let than = if rival == reference { String::new() } else { format!(" than {}", context.name(rival)) };
         describe_difference(context, row, [best, rival]) + &than
     };
     Some(format!("But it {}.", list(&Vec::from_iter(found.into_iter().map(drawback)))))
@@ -135,10 +145,22 @@ fn describe_unworkable(context: &Context) -> String {
     let unworkable = context.trials.shortlist(context.trials.priorities()).unworkable;
     let sentence = |same: &[(usize, Row)]| {
         let names = list(&Vec::from_iter(same.iter().map(|(set, _)| context.name(*set))));
-        let why = if same[0].1 == Row::Failed { "comes to a standstill too often" } else { "delivers under half the best value" };
+        let why = match same[0].1 {
+            Row::Quorum => "hardly ever has a quorum",
+            Row::Failed => "comes to a standstill too often",
+            _ => "delivers under half the best value",
+        };
         format!("{names} {} {why}.", if same.len() == 1 { "is out: it" } else { "are out: each" })
     };
     let sentences =
         unworkable.chunk_by(|one, other| one.1 == other.1).map(sentence).reduce(|one, other| format!("{one} {other}"));
-    sentences.unwrap_or_else(|| "No option stalls or falls far behind in value.".to_owned())
+    sentences.unwrap_or_else(|| {
+        // "No option stalls" would contradict a title that says that the money runs out.
+        let none = if context.alerts().is_empty() {
+            "No option stalls or falls far behind in value."
+        } else {
+            "No option is ruled out."
+        };
+        none.to_owned()
+    })
 }

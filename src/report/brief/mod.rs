@@ -124,7 +124,8 @@ impl AssumptionsReport {
     /// Summarises the `results` that [`experiment::brief`] returned for `request`. `names` has one name for each scenario.
     pub fn new(request: &BriefRequest, names: &[String], results: &Brief) -> AssumptionsReport {
         let context = Context::new(request.scenarios, names, results);
-        AssumptionsReport { summary: sensitivity::summarise_assumptions(&context), table: appendix::assumption_rows(&context) }
+        let sentences = Vec::from_iter(context.alerts().into_iter().chain([sensitivity::summarise_assumptions(&context)]));
+        AssumptionsReport { summary: sentences.join(" "), table: appendix::assumption_rows(&context) }
     }
 }
 

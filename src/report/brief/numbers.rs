@@ -1,5 +1,6 @@
 //! Formats the brief's numbers for lay readers, with only the digits that the runs support.
 
+use crate::scenario::Scenario;
 use crate::story::words::count;
 use folkmoot_base::format;
 
@@ -57,6 +58,13 @@ pub fn duration_words(days: f64) -> String {
     };
     let n = number.round().max(1.0) as u32;
     format!("{} {what}{}", count(n), if n == 1 { "" } else { "s" })
+}
+
+/// Returns the small print of the shortfall if the largest funder leaves, which names its period.
+pub fn describe_shortfall_period(scenarios: &[&Scenario]) -> String {
+    let length = |scenario: &&Scenario| duration_words(scenario.clock.days(scenario.horizon));
+    let lengths = crate::report::number_format::distinct(scenarios.iter().map(length));
+    format!("of plans for the rest of the {}", lengths.join(" or ")).replace("the one ", "the ")
 }
 
 #[cfg(test)]

@@ -1,21 +1,18 @@
-//! The brief's account of power: the chart by group, and the groups that hold a majority or can block all work.
+//! The brief's account of power: the chart by group, and who holds a majority or can stop most spending.
 
 use super::context::Context;
 use crate::control::veto_holders;
-use crate::engine::Simulation;
-use crate::experiment::brief::Row;
 use crate::export::brief::Power;
-use crate::metrics::{GroupBalance, PowerBalance, blocking_groups};
+use crate::metrics::{GroupBalance, PowerBalance};
 use crate::report::number_format::distinct;
-use crate::scenario::Scenario;
-use crate::story::words::{count, joined};
+use crate::story::words::count;
 use crate::text::{capital, is_plural};
 use folkmoot_base::format::{self, whole_percent};
 
 /// The most rows of the chart. If there are more groups, the last row holds the rest.
 const MAX_CHART_ROWS: usize = 7;
 
-/// The chart shows this many of [`PowerBalance::LABELS`]; dependence is a row of the table.
+/// The chart shows this many of [`PowerBalance::LABELS`]; the shortfall is a row of the table.
 const N_COLUMNS: usize = 3;
 
 /// Builds the chart of money given, formal power and decisions swung. Every rule set has the same rows in the same order.
@@ -81,33 +78,17 @@ pub fn describe_majority_group(context: &Context) -> Option<String> {
     (2 * group.members < n_members).then(|| format!("Its {} {holds}.", group.name))
 }
 
-/// Says who can stop most of the spending alone; empty if nobody can.
-pub fn describe_veto(scenario: &Scenario) -> String {
+/// Warns if a member can stop most of the spending alone under the recommendation.
+pub fn describe_veto(context: &Context) -> Option<String> {
+    let set = context.recommended()?;
+    let scenario = &context.scenarios[set];
     let holders: Vec<(usize, u32)> = veto_holders(scenario).into_iter().enumerate().filter(|(_, n)| *n > 0).collect();
     let who = match holders[..] {
-        [] => return String::new(),
+        [] => return None,
         [(group, _)] if scenario.groups[group].count == 1 => format!("the {}", scenario.people(group)),
         [(group, n)] if n == scenario.groups[group].count => format!("any one of the {}", scenario.people(group)),
         [(group, 1)] => format!("one of the {}", scenario.people(group)),
         _ => format!("any one of {} members", count(holders.iter().map(|(_, n)| n).sum())),
     };
-    format!("but {who} can stop most spending")
-}
-
-/// Names the groups that can each block all work under a rule set, if there are one or two; `None` otherwise.
-pub fn name_blockers(context: &Context, set: usize) -> Option<String> {
-    let n_groups = context.trials.typical(set, Row::Blockers)?.round() as usize;
-    let scenario = &context.scenarios[set];
-    // The metric counts at the end of each run, so the first day's groups are named only if there are as many.
-    let groups = blocking_groups(scenario, Simulation::new(scenario, 0).world())?;
-    let names = Vec::from_iter(groups.iter().map(|group| format!("the {}", scenario.people(*group))));
-    (names.len() == n_groups && (1..=2).contains(&n_groups)).then(|| joined(&names, "or"))
-}
-
-/// Warns if a single group can block all work under the recommendation.
-pub fn describe_blockers(context: &Context) -> Option<String> {
-    let set = context.recommended()?;
-    let n_groups = context.trials.typical(set, Row::Blockers).filter(|mean| *mean >= 0.5)?.round() as u32;
-    let unnamed = || if n_groups == 1 { "one group".to_owned() } else { format!("each of {} groups", count(n_groups)) };
-    Some(format!("Under {}, {} can block all work.", context.name(set), name_blockers(context, set).unwrap_or_else(unnamed)))
+    Some(format!("Under {}, {who} can stop most spending.", context.name(set)))
 }

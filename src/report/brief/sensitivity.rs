@@ -66,7 +66,7 @@ pub fn describe_condition(context: &Context) -> String {
 pub fn describe_certainty(context: &Context, quick: bool) -> String {
     let Context { brief: brief @ Brief { switches, asked, choice, .. }, verdict, .. } = *context;
     let noise = match verdict {
-        Verdict::Equivalent => "More runs would hardly change the answer.",
+        Verdict::Equivalent | Verdict::NoQuorum => "More runs would hardly change the answer.",
         Verdict::Inconclusive => "More runs might show a winner.",
         Verdict::Better(_) if choice.is_sure => "More runs would not change the answer.",
         Verdict::Better(_) => "It is close: more runs might change the answer.",
@@ -133,26 +133,26 @@ fn describe_lost_lead(context: &Context, LostLead { criterion, is_reversed }: Lo
         Row::Taken => ["both options lose about as much money", "loses less"],
         Row::Wait | Row::Long => ["both take about as long", "is faster"],
         _ => {
-            let label = criteria::label(context, criterion).0.to_lowercase();
-            let who = if is_reversed { format!("{} leads", context.name(context.next)) } else { "neither leads".to_owned() };
+            let label = criterion.name();
+            let who = if is_reversed { format!("{} leads", context.name(context.reference)) } else { "neither leads".to_owned() };
             return format!("{who} on \u{201c}{label}\u{201d}");
         }
     };
-    if is_reversed { format!("{} {better}", context.name(context.next)) } else { same.to_owned() }
+    if is_reversed { format!("{} {better}", context.name(context.reference)) } else { same.to_owned() }
 }
 
-/// Gives a case in which the recommendation holds, but loses more money to the attack than the runner-up.
+/// Gives a case in which the recommendation holds, but loses more money to the attack than its reference.
 fn describe_greater_loss(context: &Context) -> Option<String> {
-    let Context { trials, best, next, verdict, .. } = *context;
-    if !verdict.is_clear() || !context.has_attack() || trials.loses([best, next]) {
+    let Context { trials, best, reference, verdict, .. } = *context;
+    if !verdict.is_clear() || !context.has_attack() || trials.loses([best, reference]) {
         return None;
     }
     let loses =
-        |step: &&Reply| step.best == best && step.loses && step.taken(best) - step.taken(next) > trials.matters(Row::Taken);
+        |step: &&Reply| step.best == best && step.loses && step.taken(best) - step.taken(reference) > trials.matters(Row::Taken);
     let mut answerable = context.brief.asked.iter().filter(|asked| asked.asker.is_no_modeller());
     let case =
         answerable.find_map(|asked| Some(format_condition(&asked.when, &asked.steps.iter().find(loses)?.words, &asked.steps)))?;
-    Some(format!("But if {case}, {} loses more money than {}.", context.name(best), context.name(next)))
+    Some(format!("But if {case}, {} loses more money than {}.", context.name(best), context.name(reference)))
 }
 
 /// Says in one line which assumptions reverse the recommendation.
@@ -161,6 +161,7 @@ pub fn summarise_assumptions(context: &Context) -> String {
     let n = context.brief.asked.len();
     let choice = match context.verdict {
         Verdict::Equivalent => "no rule set is better by what matters".to_owned(),
+        Verdict::NoQuorum => "no rule set can be recommended".to_owned(),
         Verdict::Inconclusive => format!("{best} and {next} are too close to call"),
         Verdict::Better(_) => format!("{best} is the best choice"),
     };
@@ -188,8 +189,7 @@ pub fn assumption_chart(switch: &Switch, context: &Context) -> Doubt {
 fn describe_advantage(context: &Context, step: &Reply) -> String {
     let Some(row) = step.decided_by else { return String::new() };
     let half_width = |value: f64| (0.05 * value).max(0.1 * context.trials.matters(Row::Taken));
-    let shown =
-        |set: usize| step.values[set][row as usize].map(|value| criteria::format_value(context, row, value, half_width(value)));
+    let shown = |set: usize| step.value(set, row).map(|value| criteria::format_value(context, row, value, half_width(value)));
     let values = shown(step.best).zip(shown(context.best));
-    values.map_or_else(String::new, |(own, other)| format!("{}: {own}, not {other}.", criteria::label(context, row).0))
+    values.map_or_else(String::new, |(own, other)| format!("{}: {own}, not {other}.", row.label()))
 }

@@ -11,6 +11,8 @@ pub enum Verdict {
     Inconclusive,
     /// This criterion decides.
     Better(Row),
+    /// Under every rule set, meetings hardly ever reach their quorum.
+    NoQuorum,
 }
 
 impl Verdict {
@@ -18,6 +20,7 @@ impl Verdict {
     pub fn new(Brief { trials, choice, .. }: &Brief) -> Verdict {
         match choice.decided_by {
             Some(row) => Verdict::Better(row),
+            None if (0..trials.sets()).all(|set| trials.lacks_quorum(set)) => Verdict::NoQuorum,
             None if trials.n() >= Trials::FEWEST && are_equivalent(trials) => Verdict::Equivalent,
             None => Verdict::Inconclusive,
         }
@@ -33,7 +36,8 @@ impl Verdict {
 fn are_equivalent(trials: &Trials) -> bool {
     let is_tie = |set: usize, row: Row| {
         let interval = trials.apart(row, [0, set]).as_ref().map(bounds);
-        interval.is_none_or(|(low, high)| low >= -trials.matters(row) && high <= trials.matters(row))
+        let never_counts = || [[0, set], [set, 0]].into_iter().all(|pair| trials.no_credit(row, pair).is_some());
+        interval.is_none_or(|(low, high)| low >= -trials.matters(row) && high <= trials.matters(row)) || never_counts()
     };
     (1..trials.sets()).all(|set| trials.priorities().rows().all(|row| is_tie(set, row)))
 }

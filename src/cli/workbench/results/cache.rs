@@ -23,10 +23,10 @@ struct Entry {
 }
 
 impl Entry {
-    /// Estimates the memory: a trial has about 30 values and 5 more for each group, and a logged request takes about 1 kB.
+    /// Estimates the memory: a trial has about 35 values and 5 more for each group, and a logged request takes about 1 kB.
     fn bytes(&self) -> usize {
         let n_requests = self.log.iter().flat_map(|log| log.iter()).map(Vec::len).sum::<usize>();
-        self.trials.n() * 16 * (30 + 5 * self.n_groups) + 1_000 * n_requests
+        self.trials.n() * 16 * (35 + 5 * self.n_groups) + 1_000 * n_requests
     }
 }
 

@@ -3,7 +3,7 @@
 //! The 5 % chance of a false finding is divided among the looks, and Holm's method spreads each part over the criteria. By the
 //! union bound, the chance that a draft without any effect is ever given a finding is at most 5 %, as far as Student's p values hold.
 
-use crate::experiment::brief::{Row, Trials};
+use crate::experiment::brief::{NoCredit, Row, Trials};
 use crate::stats::{Paired, holm};
 
 /// The numbers of trials at which results are published.
@@ -27,6 +27,8 @@ pub struct Contrast {
     /// The largest difference that the brief ignores.
     pub threshold: f64,
     pub is_significant: bool,
+    /// Why the side that leads is not called better.
+    pub no_credit: Option<NoCredit>,
 }
 
 impl Contrast {
@@ -39,11 +41,6 @@ impl Contrast {
     pub fn size(&self) -> f64 {
         self.worsening(self.paired.difference)
     }
-
-    /// Whether the draft delivers a fifth less, or stalls more often. An organisation that does nothing looks good on many criteria.
-    fn is_collapse(&self) -> bool {
-        self.row == Row::Value && self.size() > 4.0 || self.row == Row::Failed && self.size() > 1.0
-    }
 }
 
 /// Every criterion that has a value on both sides.
@@ -51,9 +48,13 @@ pub struct Findings(pub Vec<Contrast>);
 
 impl Findings {
     pub fn of(trials: &Trials) -> Findings {
-        let measured = Vec::from_iter(Row::COMPARED.into_iter().filter_map(|row| Some((row, trials.apart(row, [0, 1])?))));
+        let rows = Row::EVERY.iter().copied().filter(|row| trials.is_for_pages(*row));
+        let measured = Vec::from_iter(rows.filter_map(|row| Some((row, trials.apart(row, [0, 1])?))));
         let verdicts = significance(&Vec::from_iter(measured.iter().map(|(_, paired)| paired.p.unwrap_or(1.0))), trials.n());
-        let contrast = |((row, paired), is_significant)| Contrast { row, paired, threshold: trials.matters(row), is_significant };
+        let contrast = |((row, paired), is_significant): ((Row, Paired), bool)| {
+            let lead = if (paired.difference > 0.0) == row.is_more_better() { [1, 0] } else { [0, 1] };
+            Contrast { row, paired, threshold: trials.matters(row), is_significant, no_credit: trials.no_credit(row, lead) }
+        };
         Findings(measured.into_iter().zip(verdicts).map(contrast).collect())
     }
 
@@ -61,7 +62,18 @@ impl Findings {
         self.0.iter().find(|contrast| contrast.row == row)
     }
 
-    /// Returns the largest significant difference in which the draft is worse, or better. A collapse counts as the largest.
+    /// Ranks the losses that come before any other difference, 0 for the rest: a standstill or a missed quorum, and above them a
+    /// fifth less value, or clearly less as the money runs out.
+    fn collapse_rank(&self, contrast: &Contrast) -> u8 {
+        let runs_out = || self.get(Row::RunsOut).is_some_and(|it| it.is_significant && it.size() > 1.0);
+        match contrast.row {
+            Row::Value if contrast.size() > 4.0 || contrast.size() > 1.0 && runs_out() => 2,
+            Row::Failed | Row::Quorum if contrast.size() > 1.0 => 1,
+            _ => 0,
+        }
+    }
+
+    /// Returns the largest significant difference in which the draft is worse, or better, of those that earn credit.
     pub fn largest(&self, is_worse: bool) -> Option<&Contrast> {
         let counts = |it: &&Contrast| it.is_significant && it.size().abs() >= MIN_HEADLINE_SIZE && (it.size() > 0.0) == is_worse;
         // The share of dishonest requests paid only explains the money lost.
@@ -69,16 +81,17 @@ impl Findings {
             it.row == Row::Paid
                 && self.get(Row::Taken).filter(counts).is_some_and(|money| money.size().abs() >= it.size().abs().min(1.0))
         };
-        let found = self.0.iter().filter(counts).filter(|it| !is_explained(it));
+        let found = self.0.iter().filter(counts).filter(|it| it.no_credit.is_none() && !is_explained(it));
         found.max_by(|one, other| {
-            one.is_collapse().cmp(&other.is_collapse()).then(one.size().abs().total_cmp(&other.size().abs()))
+            self.collapse_rank(one).cmp(&self.collapse_rank(other)).then(one.size().abs().total_cmp(&other.size().abs()))
         })
     }
 
     /// Returns the criterion of the headline: the gain, unless it is minor and the price is larger, or the price is a collapse.
     pub fn main(&self) -> Option<Row> {
         let [gain, price] = [false, true].map(|is_worse| self.largest(is_worse));
-        let leads = |gain: &&Contrast| price.is_none_or(|price| !price.is_collapse() && -gain.size() >= price.size().min(1.0));
+        let leads =
+            |gain: &&Contrast| price.is_none_or(|price| self.collapse_rank(price) == 0 && -gain.size() >= price.size().min(1.0));
         gain.filter(leads).or(price).map(|contrast| contrast.row)
     }
 }
@@ -116,11 +129,13 @@ mod tests {
             (&[(Row::Harmful, -16.0), (Row::Stopped, 19.0), (Row::Value, -10.0)], Some(Row::Value)),
             (&[(Row::Taken, -1.5), (Row::Paid, -3.0)], Some(Row::Taken)),
             (&[(Row::Taken, -0.2), (Row::Paid, -1.2)], Some(Row::Paid)),
+            (&[(Row::Stopped, 6.0), (Row::Failed, 5.0), (Row::RunsOut, 8.0), (Row::Value, -3.6)], Some(Row::Value)),
+            (&[(Row::Power, -3.0), (Row::Failed, 2.0)], Some(Row::Failed)),
             (&[(Row::Open, 0.01)], None),
         ] {
             let contrast = |&(row, difference): &(Row, f64)| {
                 let paired = paired(&[0.0], &[difference], 0.95).expect("there is a pair");
-                Contrast { row, paired, threshold: 1.0, is_significant: true }
+                Contrast { row, paired, threshold: 1.0, is_significant: true, no_credit: None }
             };
             assert_eq!(Findings(differences.iter().map(contrast).collect()).main(), expected, "{differences:?}");
         }

@@ -1,11 +1,12 @@
 //! One look at the trials: the headline, the table of criteria, the balance of power and the timeline.
 
 use super::findings::{Contrast, Findings, LOOKS, MAX_TRIALS, MIN_TRIALS};
-use super::wording::{Wording, texts};
+use super::wording::Wording;
 use crate::cli::number_format::distinct;
 use crate::cli::workbench::session::Pair;
 use crate::experiment::brief::{Row, Trials, bounds};
 use crate::metrics::{GroupBalance, Milestone, PowerBalance};
+use crate::report::alerts::describe_alerts;
 use crate::report::brief::numbers::duration_words;
 use crate::scenario::Scenario;
 use crate::story::plan_in_words;
@@ -14,7 +15,7 @@ use folkmoot_base::format;
 use serde_json::{Value, json};
 
 /// The rows that are always shown if they have a value. Others follow when they differ.
-const USUAL_ROWS: [Row; 7] = [Row::Power, Row::Dependence, Row::Value, Row::Taken, Row::Stopped, Row::Wait, Row::Long];
+const USUAL_ROWS: [Row; 7] = [Row::Power, Row::Shortfall, Row::Value, Row::Taken, Row::Stopped, Row::Wait, Row::Long];
 
 /// Any other row is shown if it differs by this part of its threshold, or is named in the headline.
 const MIN_FURTHER_ROW_SIZE: f64 = 0.5;
@@ -27,16 +28,21 @@ const N_PRESENTED: usize = 3;
 
 pub fn frame(pair: &Pair, trials: &Trials) -> Value {
     let (scenarios, findings) = (pair.scenarios(), Findings::of(trials));
-    let wording = Wording::new(trials, 0, scenarios[1]);
+    let wording = Wording::new(trials, scenarios[1]);
     let balances = [0, 1].map(|set| trials.power_balance(set, scenarios[set]));
     let has_value = |row: &Row| (0..2).any(|set| trials.typical(set, *row).is_some_and(|mean| *row != Row::Taken || mean > 0.0));
     let extremes = [false, true].into_iter().filter_map(|is_worse| findings.largest(is_worse)).map(|contrast| contrast.row);
     let leading = Vec::from_iter(findings.main().into_iter().chain(extremes));
     let differing = findings.0.iter().filter(|it| it.is_significant && it.size().abs() > MIN_FURTHER_ROW_SIZE).map(|it| it.row);
-    let rows = distinct(USUAL_ROWS.into_iter().filter(has_value).chain(differing).chain(leading.clone()));
+    let is_common = |row: &Row| (0..2).any(|set| trials.typical(set, *row) >= Some(trials.matters(*row)));
+    let failures = [Row::RunsOut, Row::Quorum].into_iter().filter(|row| trials.is_for_pages(*row)).filter(is_common);
+    let rows = distinct(USUAL_ROWS.into_iter().filter(has_value).chain(failures).chain(differing).chain(leading.clone()));
+    // The room must see a clear change in the value delivered, whatever else changes.
+    let value = findings.get(Row::Value).filter(|it| it.is_significant && it.size().abs() > 1.0).map(|it| it.row);
     let presented = distinct(
         leading
             .into_iter()
+            .chain(value)
             .chain([Row::Power, Row::Value, Row::Taken, Row::Wait])
             .filter(|it| rows.contains(it))
             .chain(rows.clone()),
@@ -50,7 +56,7 @@ pub fn frame(pair: &Pair, trials: &Trials) -> Value {
         "status": if n < MAX_TRIALS { format!("{n} of {} runs", format::count(MAX_TRIALS)) } else { format!("{} runs", format::count(n)) },
         "method": format!("Means of {} simulated runs of {}. Not a forecast.", format::count(n), duration_words(days)),
         "failures": (n_failed > 0).then(|| format!("{n_failed} runs failed and are left out; `folkmoot run` reports the cause.")),
-        "headline": headline(pair, trials, &findings, &wording),
+        "headline": with_alerts(pair, trials, headline(pair, trials, &findings, &wording)),
         "assumption": assumption(scenarios[1]),
         "rows": Value::from_iter(rows.iter().map(|row| table_row(*row, [trials, &first_look], findings.get(*row), &wording))),
         "presented": Value::from_iter(presented.iter().take(N_PRESENTED).map(|row| row.id())),
@@ -58,6 +64,17 @@ pub fn frame(pair: &Pair, trials: &Trials) -> Value {
         "power": { "headline": balances[1].headline(), "groups": power_rows(&balances) },
         "timeline": timeline(trials, scenarios),
     })
+}
+
+/// Puts first that the money runs out, or that meetings hardly ever reach their quorum, and the main sentence below it.
+fn with_alerts(pair: &Pair, trials: &Trials, [main, qualifier]: [String; 2]) -> [String; 2] {
+    let (scenarios, names) = (pair.scenarios(), ["the baseline", "the draft"].map(str::to_owned));
+    let (scenarios, names) = if pair.is_unchanged() { (&scenarios[..1], &[][..]) } else { (&scenarios[..], &names[..]) };
+    let alerts = describe_alerts(scenarios, names, &|set, id| trials.mean_of(set, id));
+    if alerts.is_empty() {
+        return [main, qualifier];
+    }
+    [alerts.join(" ").trim_end_matches('.').to_owned(), format!("{main}. {qualifier}")]
 }
 
 /// Returns the main sentence, and the one that qualifies it.
@@ -77,6 +94,9 @@ fn headline(pair: &Pair, trials: &Trials, findings: &Findings, wording: &Wording
             ..MIN_TRIALS => ["Too early to say", "More runs are on their way."],
             MIN_TRIALS..MAX_TRIALS => ["No clear difference so far", "More runs are on their way."],
             _ if is_identical => ["The draft changes none of these results", "Every run gives the same numbers on both sides."],
+            _ if findings.0.iter().any(|it| it.is_significant && it.no_credit.is_some() && it.size().abs() > 1.0) => {
+                ["Neither side is better", "The table says why its differences earn no credit."]
+            }
             _ if findings.0.iter().any(|it| it.is_significant) => {
                 ["The draft makes hardly any difference", "Every clear difference is tiny."]
             }
@@ -117,6 +137,7 @@ fn table_row(row: Row, [trials, first_look]: [&Trials; 2], contrast: Option<&Con
         let (low, high) = bounds(&contrast.paired);
         let verdict = match contrast.size() {
             size if !contrast.is_significant || size.abs() < NEGLIGIBLE_SIZE => "unclear",
+            _ if contrast.no_credit.is_some() => "uncredited",
             ..-1.0 => "better",
             1.0.. => "worse",
             _ => "minor",
@@ -130,9 +151,14 @@ fn table_row(row: Row, [trials, first_look]: [&Trials; 2], contrast: Option<&Con
         };
         let values = [low, contrast.paired.difference, high];
         let marks = values.map(|value| axis_position(contrast.worsening(value)));
-        json!({ "values": values, "marks": marks, "verdict": verdict, "text": text, "interval": wording.interval(contrast) })
+        let leader = if contrast.size() < 0.0 { "draft" } else { "baseline" };
+        let interval = match contrast.no_credit.filter(|_| verdict == "uncredited") {
+            Some(why) => format!("no credit: the {leader} {}", why.reason()),
+            None => wording.interval(contrast),
+        };
+        json!({ "values": values, "marks": marks, "verdict": verdict, "text": text, "interval": interval })
     });
-    json!({ "id": row.id(), "label": texts(row)[0], "note": wording.note(row), "sides": [side(0), side(1)], "difference": difference })
+    json!({ "id": row.id(), "label": row.label(), "note": wording.note(row), "sides": [side(0), side(1)], "difference": difference })
 }
 
 /// Maps a difference in thresholds to 0 to 1. The middle half is linear and holds the minor differences.

@@ -2,7 +2,7 @@
 
 use super::Halt;
 use super::findings::Findings;
-use super::wording::{Wording, texts};
+use super::wording::Wording;
 use crate::cli::number_format::distinct;
 use crate::cli::workbench::editor::Control;
 use crate::cli::workbench::session::{Pair, Side};
@@ -22,8 +22,10 @@ fn vary(pair: &Pair, side: &Side, edits: &[Edit]) -> Option<Scenario> {
 
 /// Returns the difference in a criterion under other values of the assumption that it depends on most directly.
 pub fn robustness(pair: &Pair, row: Row, mut run: impl FnMut(&[&Scenario]) -> Result<Trials, Halt>) -> Result<Value, Halt> {
-    let follows_theft =
-        matches!(row, Row::Taken | Row::Paid | Row::Value | Row::Dependence | Row::Unpaid | Row::Left | Row::Failed);
+    let follows_theft = matches!(
+        row,
+        Row::Taken | Row::Paid | Row::Value | Row::Shortfall | Row::RunsOut | Row::Unpaid | Row::Left | Row::Failed
+    );
     let mut by_insiders = insider_cases(&pair.sides[1].scenario).filter(|_| follows_theft);
     if let Some(cases) = by_insiders.as_mut().filter(|_| !matches!(row, Row::Taken | Row::Paid)) {
         cases.insert(0, ("nobody".to_owned(), honest_edits().to_vec()));
@@ -33,13 +35,16 @@ pub fn robustness(pair: &Pair, row: Row, mut run: impl FnMut(&[&Scenario]) -> Re
     for (label, edits) in by_insiders.unwrap_or_else(|| workload_cases(&pair.sides[1])) {
         let [Some(baseline), Some(draft)] = pair.sides.each_ref().map(|side| vary(pair, side, &edits)) else { continue };
         let trials = run(&[&baseline, &draft])?;
-        let (findings, wording) = (Findings::of(&trials), Wording::new(&trials, 0, &draft));
+        let (findings, wording) = (Findings::of(&trials), Wording::new(&trials, &draft));
         cells.push(match findings.get(row).filter(|contrast| contrast.is_significant) {
-            Some(found) => json!({ "label": label, "text": wording.difference(found), "side": usize::from(found.size() < 0.0) }),
+            Some(found) => {
+                let side = found.no_credit.is_none().then(|| usize::from(found.size() < 0.0));
+                json!({ "label": label, "text": wording.difference(found), "side": side })
+            }
             None => json!({ "label": label, "text": "no clear difference", "side": null }),
         });
     }
-    Ok(json!({ "question": format!("{} {question}", texts(row)[0]), "cells": cells }))
+    Ok(json!({ "question": format!("{} {question}", row.label()), "cells": cells }))
 }
 
 /// Returns up to four numbers of insiders around the assumed one.
@@ -79,11 +84,11 @@ pub fn stops(pair: &Pair, control: &Control, run: impl FnOnce(&[&Scenario]) -> R
     };
     let spread = |row: &Row| (extreme(*row, f64::max) - extreme(*row, f64::min)) / trials.matters(*row).max(f64::MIN_POSITIVE);
     let row = STOP_ROWS.into_iter().rev().max_by(|one, other| spread(one).total_cmp(&spread(other))).unwrap_or(Row::Value);
-    let (wording, mut sets) = (Wording::new(&trials, 0, &pair.sides[1].scenario), 1..);
+    let (wording, mut sets) = (Wording::new(&trials, &pair.sides[1].scenario), 1..);
     let column = |set: usize| {
         let bar = trials.typical(set, row).unwrap_or(0.0) / extreme(row, f64::max).max(f64::MIN_POSITIVE);
         json!({ "text": wording.mean(set, row), "bar": bar.clamp(0.0, 1.0) })
     };
     let columns = Value::from_iter(scenarios.iter().map(|scenario| scenario.as_ref().and_then(|_| sets.next()).map(column)));
-    Ok(json!({ "path": control.path, "label": texts(row)[0], "n": trials.n(), "columns": columns }))
+    Ok(json!({ "path": control.path, "label": row.label(), "n": trials.n(), "columns": columns }))
 }

@@ -1,54 +1,57 @@
-//! The labels of the criteria, and their values and differences in words.
+//! The values of the criteria and their differences in words.
 
 use super::findings::Contrast;
 use crate::experiment::brief::{Row, Trials, bounds};
-use crate::report::brief::numbers::money;
+use crate::report::brief::numbers::{describe_shortfall_period, money};
 use crate::scenario::Scenario;
 use crate::stats::t_interval;
 use folkmoot_base::format;
 
-/// Returns the label of a criterion, its small print, and what the draft does; `{}` stands for the difference.
-pub fn texts(row: Row) -> [&'static str; 3] {
+/// Returns what the draft does to a criterion; `{}` stands for the difference.
+fn effect(row: Row) -> &'static str {
     match row {
-        Row::Power => ["Power of the top member", "share of the formal power", "makes the top member\u{2019}s power {}"],
-        Row::Blockers => ["Groups that can block all work", "", "has {} groups that can block all work"],
-        Row::Autonomy => {
-            ["Decisions that teams take alone", "of their own requests", "makes the share that teams decide alone {}"]
-        }
-        Row::Dependence => ["Dependence on one funder", "plans unfunded if it leaves", "makes dependence on one funder {}"],
-        Row::Value => ["Value delivered", "useful work completed", "delivers {} value"],
-        Row::Open => ["Requests left undecided", "at the end", "makes the share of undecided requests {}"],
-        Row::Unpaid => ["Approved but unfunded", "of approved requests", "makes the share of unfunded requests {}"],
-        Row::Stopped => ["Good requests rejected", "of all good requests", "makes the share of good requests rejected {}"],
-        Row::Harmful => ["Bad ideas funded", "of honest but harmful requests", "makes the share of bad ideas funded {}"],
-        Row::Failed => ["Chance of a standstill", "no money, members or decisions", "makes the chance of a standstill {}"],
-        Row::Taken => ["Money lost", "to theft and audits", "loses {} to theft"],
-        Row::Paid => ["Dishonest requests paid", "of those made", "makes the share of dishonest requests paid {}"],
-        Row::Left => ["Funders who leave", "of all funders", "makes the share of funders who leave {}"],
-        Row::Wait => ["Typical wait", "half are decided within", "makes the typical wait {}"],
-        Row::Long => ["Long wait", "nine in ten are decided within", "makes the long wait {}"],
+        Row::Power => "makes the top member\u{2019}s power over spending {}",
+        Row::Blockers => "has {} groups that can block all work",
+        Row::Autonomy => "makes the share that teams decide alone {}",
+        Row::Dependence => "makes the reserves short within the horizon {}",
+        Row::Shortfall => "makes the shortfall if the largest funder leaves {}",
+        Row::Value => "delivers {} value",
+        Row::Open => "makes the share of undecided requests {}",
+        Row::Unpaid => "makes the share of unfunded requests {}",
+        Row::Stopped => "makes the share of good requests rejected {}",
+        Row::Harmful => "makes the share of bad ideas funded {}",
+        Row::Quorum => "makes the share of meetings without a quorum {}",
+        Row::Failed => "makes the chance of a standstill {}",
+        Row::RunsOut => "makes the chance that the money runs out {}",
+        Row::Taken => "loses {} to theft",
+        Row::Paid => "makes the share of dishonest requests paid {}",
+        Row::Left => "makes the share of funders who leave {}",
+        Row::Wait => "makes the typical wait {}",
+        Row::Long => "makes the long wait {}",
     }
 }
 
 /// Formats the values of some trials.
 pub struct Wording<'t> {
     trials: &'t Trials,
-    currency: &'t str,
-    /// The value delivered that is shown as 100; `None` unless it is clearly positive.
+    scenario: &'t Scenario,
+    /// The value delivered that is shown as 100; `None` if it is near zero or negative.
     value_base: Option<f64>,
 }
 
 impl<'t> Wording<'t> {
-    /// `base` is the rule set whose value delivered is shown as 100.
-    pub fn new(trials: &'t Trials, base: usize, scenario: &'t Scenario) -> Wording<'t> {
-        let largest =
-            (0..trials.sets()).filter_map(|set| trials.typical(set, Row::Value)).fold(0.0, |most, it| it.abs().max(most));
-        let value_base = trials.typical(base, Row::Value).filter(|value| *value > largest / 10.0);
-        Wording { trials, currency: &scenario.currency, value_base }
+    /// The first rule set of the trials is the baseline.
+    pub fn new(trials: &'t Trials, scenario: &'t Scenario) -> Wording<'t> {
+        Wording { trials, scenario, value_base: trials.value_base(0) }
     }
 
-    pub fn note(&self, row: Row) -> &'static str {
-        if row == Row::Value && self.value_base.is_some() { "useful work; baseline = 100" } else { texts(row)[1] }
+    /// Returns the small print below a criterion's label.
+    pub fn note(&self, row: Row) -> String {
+        match row {
+            Row::Value if self.value_base.is_some() => "useful work; baseline = 100".to_owned(),
+            Row::Shortfall => describe_shortfall_period(&[self.scenario]),
+            _ => row.note().to_owned(),
+        }
     }
 
     /// Formats the mean under a rule set, with the digits that its interval supports.
@@ -57,7 +60,7 @@ impl<'t> Wording<'t> {
         match (row, self.value_base) {
             (Row::Taken, _) => {
                 let interval = t_interval(&self.trials.values(set, row), 0.95);
-                money(self.currency, mean, interval.map_or(0.0, |it| it.half_width()))
+                money(&self.scenario.currency, mean, interval.map_or(0.0, |it| it.half_width()))
             }
             (Row::Value, Some(base)) => format::fixed(100.0 * mean / base, 1),
             (Row::Value, None) => format::significant(mean),
@@ -71,7 +74,7 @@ impl<'t> Wording<'t> {
     fn number(&self, contrast: &Contrast, difference: f64) -> String {
         let (low, high) = bounds(&contrast.paired);
         let factor = match (contrast.row, self.value_base) {
-            (Row::Taken, _) => return money(self.currency, difference, (high - low) / 2.0).replace("under ", ""),
+            (Row::Taken, _) => return money(&self.scenario.currency, difference, (high - low) / 2.0).replace("under ", ""),
             (Row::Value, Some(base)) => 100.0 / base,
             (Row::Value | Row::Wait | Row::Long | Row::Blockers, _) => 1.0,
             _ => 100.0,
@@ -112,6 +115,6 @@ impl<'t> Wording<'t> {
         let has_audits =
             (0..self.trials.sets()).flat_map(|set| self.trials.control_values(set, "control_cost")).any(|it| it > Some(0.0));
         let audits = if contrast.row == Row::Taken && has_audits { " and audits" } else { "" };
-        texts(contrast.row)[2].replace("{}", &self.difference(contrast)) + audits
+        effect(contrast.row).replace("{}", &self.difference(contrast)) + audits
     }
 }

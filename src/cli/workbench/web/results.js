@@ -73,6 +73,6 @@ function rowView({ id, label, note, sides, difference }) {
   return h('tr', { key: id, 'data-row': id, class: difference?.verdict },
     h('th', { scope: 'row' }, label, h('small', {}, note)),
     sides.map(({ text, bar: size }, side) => h('td', {}, h('div.value', {}, h('b', {}, text), bar(side, size)))),
-    h('td.axis', {}, difference && h('div.interval', { vars, role: 'img', 'aria-label': difference.verdict })),
+    h('td.axis', {}, difference && difference.verdict !== 'uncredited' && h('div.interval', { vars, role: 'img', 'aria-label': difference.verdict })),
     h('td.last', {}, h('b', {}, difference?.text), h('small', {}, difference?.interval)))
 }

@@ -1,4 +1,4 @@
-//! The leads over the runner-up that a brief claims, and whether they hold under other assumptions.
+//! The leads that a brief claims, and whether they hold under other assumptions.
 
 use super::priority::Priority;
 use super::row::Row;
@@ -15,7 +15,7 @@ const REMNANT: f64 = 0.25;
 pub struct LostLead {
     /// The criterion.
     pub criterion: Row,
-    /// Whether the runner-up is then clearly better; otherwise both are about the same.
+    /// Whether the other rule set is then clearly better; otherwise both are about the same.
     pub is_reversed: bool,
 }
 
@@ -23,10 +23,17 @@ impl Trials {
     /// Returns, in the order of the priorities, one criterion of each on which the first rule set clearly beats the second: the one
     /// that decides, or else the first. Empty if no rule set is recommended.
     pub fn leads(&self, [best, next]: [usize; 2]) -> Vec<Row> {
-        let Some((_, deciding)) = self.shortlist(self.priorities()).winner() else { return Vec::new() };
-        let lead = |priority: Priority| match priority == Priority::of(deciding) {
-            true => Some(deciding),
-            false => priority.rows().iter().copied().find(|row| self.clearly_worse(*row, [next, best]).is_some()),
+        let shortlist = self.shortlist(self.priorities());
+        let Some((_, deciding)) = shortlist.winner() else { return Vec::new() };
+        let is_lead = |row: &Row| {
+            let has_eliminated = |out: &(usize, Row)| *out == (next, *row);
+            shortlist.unworkable.iter().any(has_eliminated) || self.clearly_worse(*row, [next, best]).is_some()
+        };
+        let lead = |priority: Priority| {
+            // What decides against the runner-up need not be a lead over another rule set.
+            let first =
+                [deciding, Row::Quorum].into_iter().filter(|row| Priority::of(*row) == priority && self.is_for_pages(*row));
+            first.chain(priority.rows().iter().copied()).find(is_lead)
         };
         self.priorities().iter().filter_map(lead).collect()
     }

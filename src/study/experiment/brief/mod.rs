@@ -11,8 +11,11 @@
 //! Switching values: HM Treasury, "The Green Book" (2022), 5.63 and 5.64.
 
 mod assumptions;
+pub(super) mod credit;
+mod elimination;
 mod example_proposal;
 mod final_say;
+mod labels;
 mod leads;
 mod priority;
 mod questions;
@@ -22,11 +25,13 @@ mod rule_change;
 mod screening;
 mod trials;
 
+pub use credit::{NoCredit, hardly_ever_has_quorum};
+pub use elimination::Shortlist;
 pub use example_proposal::{Attempt, End};
 pub use leads::LostLead;
 pub use priority::{Priorities, Priority};
 pub use questions::Asker;
-pub use recommendation::{Recommendation, Shortlist};
+pub use recommendation::Recommendation;
 pub use row::{Means, Row, Values};
 pub use rule_change::Remedy;
 pub use trials::Trials;
@@ -122,18 +127,26 @@ pub struct Reply {
     pub means: Vec<Means>,
     /// Trials that they are over.
     pub n: usize,
-    /// Whether the choice of the page surely loses more money than the next best, by what matters.
+    /// Whether the choice of the page surely loses more money than its [reference](Recommendation::reference), by what matters.
     pub loses: bool,
     /// The criterion on which `best` wins; `None` if it ties with another rule set.
     pub decided_by: Option<Row>,
     /// The leads that the page claims and that do not hold then.
     pub lost_leads: Vec<LostLead>,
-    /// Every row under each rule set. Formal power may be a mean over fewer trials than `n`.
+    /// The rows of [`Row::COMPARED`] under each rule set. Formal power may be a mean over fewer trials than `n`.
     #[serde(skip)]
     pub values: Vec<Values>,
+    /// Likewise, the rows of [`Row::EVERY`] that follow those.
+    #[serde(skip)]
+    pub further_values: Vec<Vec<Option<f64>>>,
 }
 
 impl Reply {
+    /// Returns the mean of a row under a rule set.
+    pub fn value(&self, set: usize, row: Row) -> Option<f64> {
+        *self.values[set].iter().chain(&self.further_values[set]).nth(row as usize)?
+    }
+
     /// Mean money taken under a rule set, major units.
     pub fn taken(&self, set: usize) -> f64 {
         self.means[set][Row::Taken as usize].unwrap_or(0.0)
@@ -143,6 +156,13 @@ impl Reply {
 /// The interval of a difference; where nothing varied the difference itself.
 pub fn bounds(found: &Paired) -> (f64, f64) {
     found.interval.map_or((found.difference, found.difference), |interval| (interval.low, interval.high))
+}
+
+/// Returns a difference if it is significantly above 0.
+pub(super) fn significant_increase(found: &Paired) -> Option<f64> {
+    // Trials that all differ by the same have no interval, and a few of them prove nothing.
+    let is_proven = found.interval.is_some() || found.p.is_none_or(|p| p <= 1.0 - LEVEL);
+    (is_proven && bounds(found).0 > 0.0).then_some(found.difference)
 }
 
 /// Runs the analysis with the default priorities; `None` if `stop` was set. Calls `seen` as each step begins, with the number of steps.
@@ -183,7 +203,7 @@ fn analyse_rule_sets(
     seen(all);
     let trials = runner.run(request.scenarios, 0..request.trials, PowerDetail::ByGroup)?;
     let choice = trials.choice();
-    let pair @ [best, _] = [choice.best, choice.next];
+    let pair @ [best, _] = [choice.best, choice.reference()];
     let [runner, serial] = [request.threads, 1].map(|threads| runner.reusing(request.scenarios, &trials, threads));
     let screening = Screening { request, baseline: &trials, pair, leads: trials.sized_leads(pair), runner: &serial };
     let answers = screening.answer_all(&questions, &pool, &mut || seen(all))?;

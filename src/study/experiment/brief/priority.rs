@@ -34,17 +34,28 @@ impl Priority {
     /// Returns its criteria, in the order in which they apply.
     pub fn rows(self) -> &'static [Row] {
         match self {
-            Priority::Power => &[Row::Power, Row::Blockers, Row::Autonomy, Row::Dependence],
+            Priority::Power => &[Row::Power, Row::Autonomy, Row::Shortfall],
             // A rule set that leaves requests undecided or unpaid rejects few, so those come before the rejections.
             Priority::Delivery => &[Row::Value, Row::Open, Row::Unpaid, Row::Stopped, Row::Harmful],
-            Priority::Safety => &[Row::Failed, Row::Taken, Row::Left],
+            Priority::Safety => &[Row::Failed, Row::RunsOut, Row::Taken, Row::Left],
             Priority::Speed => &[Row::Wait, Row::Long],
         }
     }
 
-    /// Returns the priority of which `row` is a criterion. [`Row::Paid`] decides nothing, and is shown under safety.
+    /// Returns the criteria that are reported under it, but are not among those that it applies.
+    pub fn further_rows(self) -> &'static [Row] {
+        match self {
+            Priority::Power => &[Row::Blockers, Row::Dependence],
+            Priority::Delivery => &[Row::Quorum],
+            Priority::Safety => &[Row::Paid],
+            Priority::Speed => &[],
+        }
+    }
+
+    /// Returns the priority under which `row` is reported.
     pub fn of(row: Row) -> Priority {
-        Priorities::default().iter().find(|priority| priority.rows().contains(&row)).unwrap_or(Priority::Safety)
+        let has_row = |priority: &Priority| priority.rows().contains(&row) || priority.further_rows().contains(&row);
+        Priorities::default().iter().find(has_row).expect("every criterion has a priority")
     }
 }
 

@@ -1,17 +1,15 @@
-//! Recommends a rule set. Those that do not work are out first. Then the criteria are applied in the order of the priorities, each
-//! eliminating those that are clearly worse than the best one left: significantly, and by more than the criterion's threshold.
+//! Recommends a rule set. A difference counts if it is significant, larger than the criterion's threshold, and earns credit.
 
+use super::credit::{Evidence, NoCredit, hardly_ever_has_quorum};
+use super::elimination::{Shortlist, eliminate};
 use super::priority::Priorities;
-use super::row::{Means, Row, Values};
+use super::row::{EVERY_ROW, Means, Row};
 use super::trials::Trials;
-use super::{LEVEL, bounds};
+use super::{LEVEL, bounds, significant_increase};
 use folkmoot_base::dice::{Dice, Key, Purpose};
 
 /// Resamples of the trials.
 const N_RESAMPLES: u64 = 400;
-
-/// A rule set does not work if it delivers less than this share of the best positive value.
-const MIN_VALUE_SHARE: f64 = 0.5;
 
 /// What is chosen, and how sure that is as far as luck goes.
 #[derive(Clone, Debug, PartialEq, serde::Serialize)]
@@ -26,26 +24,11 @@ pub struct Recommendation {
     pub decided_by: Option<Row>,
 }
 
-/// The result of applying the criteria.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Shortlist {
-    /// The rule sets that no criterion eliminates; at least one.
-    pub sets: Vec<usize>,
-    /// The rule sets that are out whatever the priorities, each with the reason: [`Row::Failed`] or [`Row::Value`].
-    pub unworkable: Vec<(usize, Row)>,
-    /// The last criterion that eliminated any, and the best rule set that it eliminated.
-    last_out: Option<(Row, usize)>,
-}
-
-impl Shortlist {
-    /// Returns the only rule set that is left and the criterion that decided; `None` if several tie.
-    pub fn winner(&self) -> Option<(usize, Row)> {
-        self.last_out.filter(|_| self.sets.len() == 1).map(|(row, _)| (self.sets[0], row))
-    }
-
-    /// Returns `set` if it is left, and otherwise the first that is.
-    pub fn preferring(&self, set: usize) -> usize {
-        if self.sets.contains(&set) { set } else { self.sets[0] }
+impl Recommendation {
+    /// Returns the rule set against which the gains and drawbacks of `best` are measured: the first, which readers take for the
+    /// present rules. If that is the best, or nothing is recommended, it is the next best.
+    pub fn reference(&self) -> usize {
+        if self.best == 0 || self.decided_by.is_none() { self.next } else { 0 }
     }
 }
 
@@ -56,27 +39,21 @@ impl Trials {
     /// Returns the largest difference in a row that is too small to count, in the row's unit.
     pub fn matters(&self, row: Row) -> f64 {
         let largest = |of: &dyn Fn(usize) -> f64| (0..self.sets()).map(of).fold(0.0, f64::max);
-        match row {
-            Row::Taken => 0.01 * largest(&|set| self.paid_in(set)),
-            Row::Value => 0.05 * largest(&|set| self.typical(set, row).unwrap_or(0.0).abs()),
-            Row::Paid | Row::Harmful | Row::Stopped | Row::Power | Row::Autonomy | Row::Dependence | Row::Left => 0.05,
-            Row::Failed => 0.10,
-            // Whoever is slower has more open on any day.
-            Row::Open | Row::Unpaid => 0.15,
-            Row::Blockers => 0.5,
-            Row::Wait => 1.0,
-            Row::Long => 7.0,
-        }
+        row.threshold(match row {
+            Row::Taken => largest(&|set| self.paid_in(set)),
+            Row::Value => largest(&|set| self.typical(set, row).unwrap_or(0.0).abs()),
+            _ => 0.0,
+        })
     }
 
     /// Applies the criteria in the order of `priorities`.
     pub fn shortlist(&self, priorities: Priorities) -> Shortlist {
-        eliminate(priorities, &self.all_values(0..self.n()), |row, pair, _| self.clearly_worse(row, pair).is_some())
+        eliminate(priorities, &self.all_values(0..self.n()), self.fundings(), &|row, pair, _| self.is_behind(row, pair))
     }
 
     /// Applies the criteria as if every difference above its threshold were significant.
     pub(super) fn apparent_shortlist(&self) -> Shortlist {
-        eliminate(self.priorities(), &self.all_values(0..self.n()), |row, _, gap| gap > self.matters(row))
+        eliminate(self.priorities(), &self.all_values(0..self.n()), self.fundings(), &|row, _, gap| gap > self.matters(row))
     }
 
     /// The rule set to choose.
@@ -90,12 +67,12 @@ impl Trials {
 
     /// Returns the share of resamples of the trials in which `best` wins alone.
     fn share_choosing(&self, best: usize) -> f64 {
-        let (n, dice, matters) = (self.n(), Dice::new(0, 0), Row::COMPARED.map(|row| self.matters(row)));
+        let (n, dice, matters) = (self.n(), Dice::new(0, 0), EVERY_ROW.map(|row| self.matters(row)));
         let chooses = |draw: &u64| {
             let mut dice = dice.stream(Purpose::Resample, Key::of("choice"), Key::of("trials").nth(*draw), 0);
             let drawn: Vec<usize> = (0..n).map(|_| (dice.uniform() * n as f64) as usize).collect();
             let values = self.all_values(drawn.iter().copied());
-            eliminate(self.priorities(), &values, |row, _, gap| gap > matters[row as usize]).sets == [best]
+            eliminate(self.priorities(), &values, self.fundings(), &|row, _, gap| gap > matters[row as usize]).sets == [best]
         };
         (0..N_RESAMPLES).filter(chooses).count() as f64 / N_RESAMPLES as f64
     }
@@ -121,19 +98,51 @@ impl Trials {
         self.clearly_worse(row, [one, other]).or_else(|| self.clearly_worse(row, [other, one])).is_some()
     }
 
-    /// Returns by how much the first rule set is worse than the second, if that is significant and the second does not owe its
-    /// lead to leaving requests undecided.
+    /// Returns by how much the first rule set is worse than the second, if that is significant and the second's lead earns credit.
     pub fn surely_worse(&self, row: Row, [of, than]: [usize; 2]) -> Option<f64> {
-        if row.rewards_indecision() && self.clearly_worse(Row::Open, [than, of]).is_some() {
-            return None;
-        }
+        self.significant_lag(row, [of, than]).filter(|_| self.no_credit(row, [than, of]).is_none())
+    }
+
+    /// As [`Trials::surely_worse`], if the difference is also large enough to count.
+    pub fn clearly_worse(&self, row: Row, pair: [usize; 2]) -> Option<f64> {
+        self.surely_worse(row, pair).filter(|gap| *gap > self.matters(row))
+    }
+
+    /// Returns whether the first rule set's mean is significantly worse, by enough to count, even if the other earns no credit.
+    pub fn is_behind(&self, row: Row, pair: [usize; 2]) -> bool {
+        self.significant_lag(row, pair).is_some_and(|gap| gap > self.matters(row))
+    }
+
+    fn significant_lag(&self, row: Row, [of, than]: [usize; 2]) -> Option<f64> {
         let pair = if row.is_more_better() { [than, of] } else { [of, than] };
         self.surely_more(row, pair).filter(|_| self.n() >= Trials::FEWEST)
     }
 
-    /// Returns by how much the first rule set is worse than the second, if that is significant and large enough to count.
-    pub fn clearly_worse(&self, row: Row, pair: [usize; 2]) -> Option<f64> {
-        self.surely_worse(row, pair).filter(|gap| *gap > self.matters(row))
+    /// Returns why a lead of the first rule set over the second would earn no credit; `None` if it would.
+    pub fn no_credit(&self, row: Row, pair: [usize; 2]) -> Option<NoCredit> {
+        let (is_behind, missed_quorums) = (|row, pair| self.is_behind(row, pair), |set| self.typical(set, Row::Quorum));
+        Evidence { is_behind: &is_behind, missed_quorums: &missed_quorums, fundings: self.fundings() }.no_credit(Some(row), pair)
+    }
+
+    /// Returns whether the meetings of a rule set hardly ever reach their quorum.
+    pub fn lacks_quorum(&self, set: usize) -> bool {
+        hardly_ever_has_quorum(self.typical(set, Row::Quorum))
+    }
+
+    /// Returns whether pages may speak of a criterion. [`Row::Blockers`] and [`Row::Dependence`] are easily misread, and are in
+    /// tables and JSON only. [`Row::Quorum`] matters only where it puts a rule set out.
+    pub fn is_for_pages(&self, row: Row) -> bool {
+        match row {
+            Row::Blockers | Row::Dependence => false,
+            Row::Quorum => (0..self.sets()).any(|set| self.lacks_quorum(set)),
+            _ => true,
+        }
+    }
+
+    /// Returns the value delivered under a rule set, if that of every other can be stated as a percentage of it.
+    pub fn value_base(&self, base: usize) -> Option<f64> {
+        let mut pairs = (0..self.sets()).filter(|set| *set != base).filter_map(|set| self.apart(Row::Value, [base, set]));
+        self.typical(base, Row::Value).filter(|value| *value > 0.0 && pairs.all(|paired| paired.percentage_base().is_some()))
     }
 
     /// Returns whether more trials could still change which differences in formal power count.
@@ -148,80 +157,6 @@ impl Trials {
 
     /// How much more of a row one rule set has than another, where that is surely so; `None` where it is not.
     pub fn surely_more(&self, row: Row, [of, than]: [usize; 2]) -> Option<f64> {
-        let found = self.apart(row, [than, of])?;
-        // Trials that all differ by the same have no interval, and a few of them prove nothing.
-        let is_proven = found.interval.is_some() || found.p.is_none_or(|p| p <= 1.0 - super::LEVEL);
-        (is_proven && bounds(&found).0 > 0.0).then_some(found.difference)
-    }
-}
-
-/// Removes the rule sets that do not work, and applies each criterion to those that are left. `counts` is given the row, a rule set
-/// and a better one, and the gap between them. A rule set without a value in a row is not judged by it.
-fn eliminate(priorities: Priorities, values: &[Values], counts: impl Fn(Row, [usize; 2], f64) -> bool) -> Shortlist {
-    let mut shortlist = Shortlist { sets: (0..values.len()).collect(), unworkable: Vec::new(), last_out: None };
-    let cost = |row: Row, set: usize| values[set][row as usize].map(|value| if row.is_more_better() { -value } else { value });
-    let is_worse = |row: Row, [of, than]: [usize; 2]| {
-        cost(row, of).zip(cost(row, than)).is_some_and(|(own, other)| own > other && counts(row, [of, than], own - other))
-    };
-    let preconditions = [Row::Failed, Row::Value].map(|row| (row, true));
-    for (row, is_precondition) in preconditions.into_iter().chain(priorities.rows().map(|row| (row, false))) {
-        let mut ranked: Vec<(usize, f64)> = shortlist.sets.iter().filter_map(|set| Some((*set, cost(row, *set)?))).collect();
-        ranked.sort_by(|one, other| one.1.total_cmp(&other.1));
-        let is_undecided = |set: usize| shortlist.sets.iter().any(|other| is_worse(Row::Open, [set, *other]));
-        let Some(first) = ranked.iter().position(|(set, _)| !(row.rewards_indecision() && is_undecided(*set))) else { continue };
-        let (leader, least) = ranked[first];
-        // The cost of value is its negative.
-        let is_far = |cost: f64| !(is_precondition && row == Row::Value) || least < 0.0 && cost > MIN_VALUE_SHARE * least;
-        // From the worst to the best, so that the last one out is the runner-up.
-        for &(set, _) in ranked[first..].iter().rev().filter(|(set, cost)| is_far(*cost) && is_worse(row, [*set, leader])) {
-            shortlist.sets.retain(|left| *left != set);
-            shortlist.unworkable.extend(is_precondition.then_some((set, row)));
-            shortlist.last_out = Some((row, set));
-        }
-    }
-    shortlist
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_first_priority_with_a_difference_that_counts_decides() {
-        let of = |power: f64, value: f64, wait: f64| {
-            let mut values: Values = [None; Row::COMPARED.len()];
-            for (row, value) in [(Row::Power, power), (Row::Value, value), (Row::Wait, wait)] {
-                values[row as usize] = Some(value);
-            }
-            values
-        };
-        let winner = |order: &str, sets: &[Values]| {
-            eliminate(Priorities::parse(order).expect("a valid list"), sets, |_, _, gap| gap > 0.05).winner()
-        };
-        let sets = [of(0.20, 3.0, 9.0), of(0.70, 5.0, 8.0), of(0.24, 4.0, 30.0)];
-        assert_eq!(winner("power", &sets), Some((2, Row::Value)), "two tie on power, and more value is better");
-        assert_eq!(winner("power,speed", &sets), Some((0, Row::Wait)));
-        assert_eq!(winner("delivery", &sets), Some((1, Row::Value)));
-        assert_eq!(winner("safety", &sets[..2]), Some((0, Row::Power)), "a priority without values is skipped");
-        assert_eq!(winner("power", &[of(0.20, 1.0, 9.0), of(0.24, 1.04, 9.0)]), None);
-    }
-
-    #[test]
-    fn a_rule_set_that_does_not_work_is_out_although_it_shares_power_best() {
-        use Row::{Failed, Power, Value};
-        // The second rule set has the better balance of power.
-        let shortlist = |rows: &[(Row, [f64; 2])]| {
-            let mut sets = [[None; Row::COMPARED.len()]; 2];
-            for (row, values) in [(Power, [0.9, 0.2])].iter().chain(rows) {
-                sets.iter_mut().zip(values).for_each(|(set, value)| set[*row as usize] = Some(*value));
-            }
-            let found = eliminate(Priorities::default(), &sets, |_, _, gap| gap > 0.1);
-            (found.sets, found.unworkable)
-        };
-        assert_eq!(shortlist(&[(Failed, [0.0, 0.2])]), (vec![0], vec![(1, Failed)]));
-        assert_eq!(shortlist(&[(Value, [10.0, 4.9])]), (vec![0], vec![(1, Value)]));
-        assert_eq!(shortlist(&[(Value, [10.0, 5.0])]), (vec![1], vec![]), "half is enough");
-        assert_eq!(shortlist(&[(Value, [-1.0, -9.0])]), (vec![1], vec![]), "no value is positive");
-        assert_eq!(shortlist(&[(Failed, [0.5, 0.0]), (Value, [10.0, 1.0])]), (vec![1], vec![(0, Failed)]), "one is always left");
+        significant_increase(&self.apart(row, [than, of])?)
     }
 }

@@ -27,25 +27,40 @@ pub enum Row {
     Blockers,
     /// Decisions on a team's own honest requests that it took alone, share of all; without teams, those of any proposing body.
     Autonomy,
-    /// Planned spending that would be unfunded if the most important funder left, share of all.
+    /// Spending planned within `leverage.horizon` that would be unfunded if the most important funder left, share of all.
     Dependence,
     /// Value delivered per 30 days; may be negative.
     Value,
     /// Funders who left, share of all.
     Left,
+    /// Spending planned until the end of the run that would be unfunded if the largest funder left, share of all.
+    Shortfall,
+    /// Whether the money ran out, 1 or 0.
+    RunsOut,
+    /// Meetings with business that missed their quorum, share of all in the body where it is highest.
+    Quorum,
 }
+
+#[rustfmt::skip]
+pub(super) const EVERY_ROW: [Row; 18] = [
+    Row::Taken, Row::Paid, Row::Harmful, Row::Stopped, Row::Open, Row::Unpaid, Row::Wait, Row::Long, Row::Failed,
+    Row::Power, Row::Blockers, Row::Autonomy, Row::Dependence, Row::Value, Row::Left, Row::Shortfall, Row::RunsOut, Row::Quorum,
+];
 
 impl Row {
     /// The criteria that [`Means`] holds: the first nine of [`Row::COMPARED`].
     pub const ALL: [Row; 9] =
         [Row::Taken, Row::Paid, Row::Harmful, Row::Stopped, Row::Open, Row::Unpaid, Row::Wait, Row::Long, Row::Failed];
 
-    /// Every criterion.
+    /// The criteria that [`Values`] holds: the first fifteen of [`Row::EVERY`].
     #[rustfmt::skip]
     pub const COMPARED: [Row; 15] = [
         Row::Taken, Row::Paid, Row::Harmful, Row::Stopped, Row::Open, Row::Unpaid, Row::Wait, Row::Long, Row::Failed,
         Row::Power, Row::Blockers, Row::Autonomy, Row::Dependence, Row::Value, Row::Left,
     ];
+
+    /// Every criterion, in the order of the variants. A slice, because it can grow.
+    pub const EVERY: &'static [Row] = &EVERY_ROW;
 
     /// Whether a higher value is better.
     pub fn is_more_better(self) -> bool {
@@ -66,9 +81,21 @@ impl Row {
         matches!(self, Row::Wait | Row::Long)
     }
 
-    /// Whether a rule set can look good in it by leaving requests undecided.
-    pub(super) fn rewards_indecision(self) -> bool {
-        matches!(self, Row::Paid | Row::Harmful | Row::Stopped | Row::Dependence | Row::Wait | Row::Long)
+    /// Returns the largest difference that is too small to count. `scale` is the largest mean of the money paid in for
+    /// [`Row::Taken`], and of the value delivered for [`Row::Value`]; other criteria ignore it.
+    pub(crate) fn threshold(self, scale: f64) -> f64 {
+        match self {
+            Row::Taken => 0.01 * scale,
+            Row::Value => 0.05 * scale,
+            Row::Paid | Row::Harmful | Row::Stopped | Row::Power | Row::Autonomy | Row::Left => 0.05,
+            Row::Dependence | Row::Shortfall => 0.05,
+            Row::Failed | Row::RunsOut | Row::Quorum => 0.10,
+            // Whoever is slower has more open on any day.
+            Row::Open | Row::Unpaid => 0.15,
+            Row::Blockers => 0.5,
+            Row::Wait => 1.0,
+            Row::Long => 7.0,
+        }
     }
 
     pub(super) fn metric_id(self) -> &'static str {
@@ -88,6 +115,9 @@ impl Row {
             Row::Dependence => "funder_dependence",
             Row::Value => "delivered_value_per_month",
             Row::Left => "funders_left_share",
+            Row::Shortfall => "funder_shortfall",
+            Row::RunsOut => "ended_without_money",
+            Row::Quorum => "missed_quorum_share",
         }
     }
 }
@@ -103,3 +133,6 @@ pub type Means = [Option<f64>; Row::ALL.len()];
 
 /// One number for each row, in the order of [`Row::COMPARED`]; `None` where there is none.
 pub type Values = [Option<f64>; Row::COMPARED.len()];
+
+/// One number for each row, in the order of [`Row::EVERY`]; `None` where there is none.
+pub(super) type EveryValue = [Option<f64>; EVERY_ROW.len()];

@@ -54,7 +54,7 @@ pub(super) fn find_best(
         let now = runner.run([&request.scenarios[best], &as_assumed], 0..request.trials, PowerDetail::TopMember)?;
         // A longer wait is the only acceptable cost. The share of dishonest proposals paid is none: the money lost is.
         let is_worse = |row: Row| !row.is_wait() && row != Row::Paid && now.clearly_worse(row, [1, 0]).is_some();
-        if Row::COMPARED.into_iter().any(is_worse) {
+        if Row::EVERY.iter().copied().filter(|row| now.is_for_pages(*row)).any(is_worse) {
             continue;
         }
         let wait = [0, 1].map(|set| now.typical(set, Row::Wait));

@@ -22,7 +22,7 @@ pub(super) struct Screening<'a> {
     pub request: &'a BriefRequest<'a>,
     /// The trials as assumed.
     pub baseline: &'a Trials,
-    /// The recommended rule set and the runner-up.
+    /// The recommended rule set and its reference.
     pub pair: [usize; 2],
     /// The leads of the first over the second, as assumed.
     pub leads: Vec<(Row, f64)>,
@@ -92,6 +92,7 @@ impl Screening<'_> {
     /// Another choice counts only where it is surely better than that of the page.
     fn reply(&self, words: &str, assumed: bool, trials: &Trials) -> Reply {
         let shortlist = trials.shortlist(trials.priorities());
+        let values = trials.all_values(0..trials.n());
         Reply {
             words: words.to_owned(),
             assumed,
@@ -101,7 +102,8 @@ impl Screening<'_> {
             loses: trials.loses(self.pair),
             decided_by: shortlist.winner().map(|(_, row)| row),
             lost_leads: trials.lost_leads(&self.leads, self.pair),
-            values: trials.all_values(0..trials.n()),
+            values: values.iter().map(|values| Row::COMPARED.map(|row| values[row as usize])).collect(),
+            further_values: values.iter().map(|values| values[Row::COMPARED.len()..].to_vec()).collect(),
         }
     }
 }

@@ -1,12 +1,13 @@
 //! Runs several rule sets with common random numbers, keeping only what the brief compares.
 
+use super::credit::Funding;
 use super::priority::Priorities;
-use super::row::{Means, Row, Values};
+use super::row::{EVERY_ROW, EveryValue, Means, Row};
 use crate::error::Error;
 use crate::runs::variants::{Evaluator, Halt, Sample, unless_interrupted};
 use folkmoot_base::stats::{Kind, Paired, mean, quantile};
 use folkmoot_base::text::snake_case;
-use folkmoot_model::metrics::{BEGAN_DAY_OF, Milestone, PowerBalance, timeline};
+use folkmoot_model::metrics::{BEGAN_DAY_OF, MONEY_RUNS_OUT_MONTH, Milestone, PowerBalance, timeline};
 use folkmoot_model::scenario::Scenario;
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -25,6 +26,9 @@ pub struct Trials {
     wait: Option<(String, String)>,
     #[serde(skip)]
     priorities: Priorities,
+    /// One per rule set.
+    #[serde(skip)]
+    fundings: Vec<Funding>,
 }
 
 /// How much of the account of power a batch of trials measures. Formal power is costly.
@@ -86,7 +90,11 @@ impl<'a> TrialRunner<'a> {
     ) -> Result<Trials, Halt> {
         let scenarios = Vec::from_iter(scenarios);
         let decisive_ids: Vec<Vec<String>> = scenarios.iter().copied().map(decisive_metric_ids).collect();
-        let common = Row::COMPARED.map(Row::metric_id).into_iter().chain([PAID_IN_METRIC, LOCAL_METRIC]).chain(CONTROL_METRICS);
+        let common = EVERY_ROW
+            .map(Row::metric_id)
+            .into_iter()
+            .chain([PAID_IN_METRIC, LOCAL_METRIC, MONEY_RUNS_OUT_MONTH])
+            .chain(CONTROL_METRICS);
         let mut metrics: Vec<String> = common.chain(self.wait.as_ref().map(|(_, id)| id.as_str())).map(str::to_owned).collect();
         if power == PowerDetail::ByGroup {
             let changes = scenarios.iter().flat_map(|scenario| &scenario.changes);
@@ -112,7 +120,8 @@ impl<'a> TrialRunner<'a> {
         if power == PowerDetail::Omitted {
             samples.iter_mut().flat_map(|sample| &mut sample.runs).for_each(|(_, values)| values[Row::Power as usize] = None);
         }
-        Ok(Trials { samples, decisive_ids, wait: self.wait.clone(), priorities: self.priorities })
+        let fundings = scenarios.into_iter().map(Funding::of).collect();
+        Ok(Trials { samples, decisive_ids, wait: self.wait.clone(), priorities: self.priorities, fundings })
     }
 }
 
@@ -131,7 +140,20 @@ impl Trials {
         let first =
             |sample: &Sample| Sample { metrics: sample.metrics.clone(), runs: sample.runs.iter().take(n).cloned().collect() };
         let samples = parts.iter().flat_map(|part| &part.samples).map(first).collect();
-        Trials { samples, decisive_ids: parts.iter().flat_map(|part| part.decisive_ids.clone()).collect(), ..Trials::default() }
+        let decisive_ids = parts.iter().flat_map(|part| part.decisive_ids.clone()).collect();
+        let fundings = parts.iter().flat_map(|part| part.fundings.clone()).collect();
+        Trials { samples, decisive_ids, fundings, ..Trials::default() }
+    }
+
+    pub(super) fn fundings(&self) -> &[Funding] {
+        &self.fundings
+    }
+
+    /// Returns the mean under a rule set of the criterion with this [`Row::id`], or of `money_runs_out_month`; `None` for any
+    /// other id, and if no trial has a value.
+    pub fn mean_of(&self, set: usize, id: &str) -> Option<f64> {
+        let metric = Row::EVERY.iter().find(|row| row.id() == id).map(|row| row.metric_id());
+        mean(&self.samples[set].values(metric.or((id == MONEY_RUNS_OUT_MONTH).then_some(id))?))
     }
 
     /// Returns the number of trials of a rule set that failed, and so have no values.
@@ -202,9 +224,9 @@ impl Trials {
     }
 
     /// What is typical of every row over these trials, by rule set.
-    pub(super) fn all_values(&self, trials: impl Iterator<Item = usize> + Clone) -> Vec<Values> {
+    pub(super) fn all_values(&self, trials: impl Iterator<Item = usize> + Clone) -> Vec<EveryValue> {
         let values = |set, row| trials.clone().filter_map(|trial| self.value(set, trial, row)).collect::<Vec<f64>>();
-        (0..self.sets()).map(|set| Row::COMPARED.map(|row| mean(&values(set, row)))).collect()
+        (0..self.sets()).map(|set| EVERY_ROW.map(|row| mean(&values(set, row)))).collect()
     }
 
     /// Mean money that was paid in under a rule set.
@@ -232,7 +254,7 @@ impl Trials {
     /// everything would add.
     pub(super) fn with_handicap(&self, set: usize, is_attacked: bool) -> Trials {
         let mut trials = self.clone();
-        for row in Row::COMPARED {
+        for row in EVERY_ROW {
             let unseen = if is_attacked && row == Row::Taken { self.paid_in(set) / self.n() as f64 } else { 0.0 };
             let others = (0..self.sets()).filter(|other| *other != set).filter_map(|other| self.apart(row, [other, set]));
             let margin = others.map(|found| super::bounds(&found)).map(|(low, high)| (high - low) / 2.0).fold(unseen, f64::max);
@@ -261,7 +283,7 @@ fn decisive_metric_ids(scenario: &Scenario) -> Vec<String> {
     scenario.groups.iter().map(|group| format!("decisive_share_{}", snake_case(&group.name))).collect()
 }
 
-/// Converts a sample's first metrics, which are those of [`Row::COMPARED`] in order, to the values that [`Row`] describes.
+/// Converts a sample's first metrics, which are those of [`Row::EVERY`] in order, to the values that [`Row`] describes.
 fn convert_to_rows(sample: &mut Sample, wait: Option<&(String, String)>) {
     let wait_index = wait.map_or(Row::Wait as usize, |(_, id)| sample.index(id));
     let [recovered, audit_fees] = ["money_recovered", "control_cost"].map(|id| sample.index(id));

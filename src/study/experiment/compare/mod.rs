@@ -11,6 +11,7 @@
 mod changed_outcomes;
 mod checkpoint;
 mod contrasts;
+mod credit;
 mod proposal_history;
 
 pub use changed_outcomes::{Change, Changes, Example};
@@ -18,6 +19,7 @@ pub(super) use contrasts::read_differences;
 pub use contrasts::{contrasts, differences};
 pub use proposal_history::{Fate, Fates, Passage};
 
+use super::brief::NoCredit;
 use super::power_balance::balance_of;
 use crate::error::Error;
 use crate::runs::variants::{Halt, Sample, holm_adjusted, unless_interrupted};
@@ -45,10 +47,12 @@ pub struct Contest<'a> {
 }
 
 impl Contest<'_> {
-    /// Returns the ids of the values in a [`Heat`]: the metrics, and those of each balance of power if formal power is compared.
+    /// Returns the ids of the values in a [`Heat`]: the metrics, those that decide what earns credit, and those of each balance
+    /// of power if formal power is compared.
     pub(super) fn kept_metrics(&self) -> Vec<String> {
         let balances = self.scenarios.iter().filter(|_| self.compares_power()).flat_map(PowerBalance::ids);
-        let further: BTreeSet<String> = balances.filter(|id| !self.metrics.contains(id)).collect();
+        let further: BTreeSet<String> =
+            balances.chain(credit::evidence_metrics()).filter(|id| !self.metrics.contains(id)).collect();
         self.metrics.iter().cloned().chain(further).collect()
     }
 
@@ -75,6 +79,8 @@ pub struct Contrast {
     pub paired: Option<Paired>,
     /// p value adjusted for all metrics and pairs; `None` where there is nothing to test.
     pub p_holm: Option<f64>,
+    /// Why the rule set that leads is not called better; `None` if nothing speaks against it.
+    pub no_credit: Option<NoCredit>,
 }
 
 /// Two rule sets.
@@ -105,7 +111,7 @@ impl Comparison {
     /// Assembles the results of [`compare_columns`] for two rule sets; what only whole runs can tell stays empty.
     pub(super) fn of_one_pair(metrics: Vec<(Scores, Option<Paired>)>) -> Comparison {
         let (standings, family): (Vec<Scores>, Vec<Option<Paired>>) = metrics.into_iter().unzip();
-        let contrast = |(metric, (paired, p_holm))| Contrast { metric, paired, p_holm };
+        let contrast = |(metric, (paired, p_holm))| Contrast { metric, paired, p_holm, no_credit: None };
         let contrasts = family.iter().copied().zip(holm_adjusted(&family)).enumerate().map(contrast).collect();
         let pairs = vec![Pair { of: [0, 1], contrasts, changes: Changes::default() }];
         Comparison { standings, pairs, failed: Vec::new(), balances: Vec::new(), summaries: Vec::new() }
@@ -186,11 +192,17 @@ fn run_and_compare<W: FnMut(u64) -> Option<Heat>>(
     for Pair { of: [a, b], contrasts, .. } in &mut pairs {
         let differences =
             metrics.iter().map(|metric| samples[*a].difference(&samples[*b], &metric.id, metric.unit.kind(), LEVEL));
-        contrasts.extend(differences.enumerate().map(|(metric, paired)| Contrast { metric, paired, p_holm: None }));
+        contrasts.extend(differences.enumerate().map(|(metric, paired)| Contrast {
+            metric,
+            paired,
+            p_holm: None,
+            no_credit: None,
+        }));
     }
     let family: Vec<Option<Paired>> = pairs.iter().flat_map(|pair| &pair.contrasts).map(|contrast| contrast.paired).collect();
     let contrasts = pairs.iter_mut().flat_map(|pair| &mut pair.contrasts);
     contrasts.zip(holm_adjusted(&family)).for_each(|(contrast, p_holm)| contrast.p_holm = p_holm);
+    credit::withhold_credit(&mut pairs, &metrics, contest.scenarios, &samples);
     let standings = metrics.into_iter().map(|metric| score_rule_sets(metric, &samples)).collect();
     let measured = contest.scenarios.iter().zip(&samples).filter(|_| contest.compares_power());
     let balances = measured.map(|(scenario, sample)| balance_of(scenario, sample)).collect();

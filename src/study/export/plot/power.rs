@@ -13,6 +13,9 @@ use super::style::{MARGIN, NAME, WIDTH};
 use crate::export::RuleSetSummary;
 use folkmoot_base::format;
 use folkmoot_base::text::{capital, is_plural};
+use folkmoot_model::metrics;
+
+const SHORTFALL: &str = "funder_shortfall";
 
 /// Height of the panel over time.
 const PLOT_HEIGHT: f64 = 150.0;
@@ -64,7 +67,7 @@ pub fn side_by_side(sets: &[RuleSetSummary]) -> Page<'static> {
     let measures = Measure::available(sets);
     let most = (MAX_ROWS / sets.len().max(1)).max(2) - 1;
     let block = |set: &RuleSetSummary| {
-        let facts = [("most powerful member", set.power.top_member), ("dependence on a funder", set.power.funder_dependence)];
+        let facts = [("most powerful member".to_owned(), set.power.top_member), (metrics::name(SHORTFALL), set.mean(SHORTFALL))];
         let facts: Vec<String> =
             facts.iter().filter_map(|(name, share)| Some(format!("{name} {}", percent((*share)?)))).collect();
         [Row::Heading(capital(&set.name), facts.join(", "))].into_iter().chain(power_bars::group_rows(set, &measures, most))
@@ -101,9 +104,13 @@ fn shifting_power(story: &Story) -> Option<Vec<Line>> {
 fn key_facts(set: &RuleSetSummary) -> impl Iterator<Item = String> {
     let top =
         set.power.top_member.map(|share| format!("The most powerful single member holds {} of formal power.", percent(share)));
-    let dependence = set.power.funder_dependence.filter(|_| MONEY.largest(set).is_some()).map(|share| {
-        format!("Dependence on a funder: {} of planned spending would be unfunded if the largest funder left.", percent(share))
+    let shortfall = set.mean(SHORTFALL).map(|share| {
+        format!("{}: {} of the spending planned until the end of the run.", capital(&metrics::name(SHORTFALL)), percent(share))
     });
+    // Results from before that metric have only the shorter view.
+    let reserves =
+        |share: f64| format!("{}: {} if the largest funder left.", capital(&set.power.reserves_label()), percent(share));
+    let dependence = shortfall.or(set.power.funder_dependence.map(reserves)).filter(|_| MONEY.largest(set).is_some());
     top.into_iter().chain(dependence)
 }
 

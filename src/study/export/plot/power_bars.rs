@@ -72,8 +72,9 @@ const SWUNG: Measure = Measure {
 
 /// Stands in for [`MONEY`] in results that lack it.
 const DEPENDENCE: Measure = Measure {
-    label: PowerBalance::LABELS[3],
-    definition: "Dependence: the share of planned spending that would be unfunded if the group's largest funder left.",
+    label: "reserves short",
+    definition: "Reserves short within the horizon: the share of the spending planned for the next `leverage.horizon` that would \
+                 be unfunded if the group's largest funder left.",
     note: "share of planned spending",
     family: "dependency",
     field: Some(|group| group.dependence),

@@ -1,0 +1,58 @@
+//! What a page says before anything else: that the money runs out, or that meetings hardly ever reach their quorum.
+//!
+//! Each function takes the rule sets, their names as they stand in a sentence, and the mean of a metric by rule set and id. With
+//! no names, the sentence is about a single scenario.
+
+use crate::experiment::brief::{Row, hardly_ever_has_quorum};
+use crate::metrics::{MONEY_RUNS_OUT_MONTH, last_month};
+use crate::scenario::Scenario;
+use crate::story::words::list;
+use crate::text::capital;
+use folkmoot_base::format::{fixed, whole_percent};
+
+/// The share of runs from which it is said that the money runs out.
+const MIN_SHARE_OF_RUNS: f64 = 0.2;
+
+/// Returns the mean over runs of a metric, by the index of the rule set and the metric's id.
+pub type MeanOf<'a> = &'a dyn Fn(usize, &str) -> Option<f64>;
+
+/// Returns the sentences that apply, the money first.
+pub fn describe_alerts(scenarios: &[&Scenario], names: &[String], mean: MeanOf) -> Vec<String> {
+    let money = describe_money_running_out(scenarios, names, mean);
+    money.into_iter().chain(describe_missed_quorums(scenarios.len(), names, mean)).collect()
+}
+
+/// Returns `Under A the money runs out in month 19 of 24 (88 % of runs).`; `None` if that is rare under every rule set. The month
+/// is the mean over the runs in which it does.
+pub fn describe_money_running_out(scenarios: &[&Scenario], names: &[String], mean: MeanOf) -> Option<String> {
+    let share = |set: usize| mean(set, Row::RunsOut.id()).filter(|share| *share >= MIN_SHARE_OF_RUNS);
+    let sets = Vec::from_iter((0..scenarios.len()).filter(|set| share(*set).is_some()));
+    let month = range(sets.iter().filter_map(|set| mean(*set, MONEY_RUNS_OUT_MONTH)), |month| fixed(month, 0))?;
+    let last = range(sets.iter().map(|set| last_month(scenarios[*set])), |month| fixed(month, 0))?;
+    let share = range(sets.iter().filter_map(|set| share(*set)), whole_percent)?;
+    let verb = if sets.iter().any(|set| mean(*set, Row::RunsOut.id()) >= Some(0.5)) { "runs" } else { "may run" };
+    Some(capital(&format!("{}the money {verb} out in month {month} of {last} ({share} of runs).", under(&sets, names))))
+}
+
+fn describe_missed_quorums(n_sets: usize, names: &[String], mean: MeanOf) -> Option<String> {
+    let missed = |set: usize| mean(set, Row::Quorum.id());
+    let sets = Vec::from_iter((0..n_sets).filter(|set| hardly_ever_has_quorum(missed(*set))));
+    let share = range(sets.iter().filter_map(|set| missed(*set)), whole_percent)?;
+    Some(capital(&format!("{}one body\u{2019}s meetings hardly ever reach their quorum: {share} miss it.", under(&sets, names))))
+}
+
+/// Returns `under A and B `, or nothing if there are no names.
+fn under(sets: &[usize], names: &[String]) -> String {
+    match (names.len(), sets.len() == names.len()) {
+        (0, _) => String::new(),
+        (2, true) => "under both rule sets ".to_owned(),
+        (3.., true) => "under every rule set ".to_owned(),
+        _ => format!("under {} ", list(&Vec::from_iter(sets.iter().map(|set| names[*set].clone())))),
+    }
+}
+
+/// Formats the least and the largest value, or one if they read the same; `None` if there are none.
+fn range(values: impl Iterator<Item = f64> + Clone, format: fn(f64) -> String) -> Option<String> {
+    let [least, largest] = [values.clone().reduce(f64::min)?, values.reduce(f64::max)?].map(format);
+    Some(if least == largest { least } else { format!("{least} to {largest}") })
+}

@@ -1,0 +1,196 @@
+//! Decides which leads earn credit. An organisation that does little looks good on many criteria: it funds few bad ideas, keeps
+//! its money, and needs no funder. `brief`, `compare` and the workbench all ask here before they call a rule set better.
+
+use super::row::Row;
+use folkmoot_base::dice::Distribution;
+use folkmoot_base::rules::Exit;
+use folkmoot_model::scenario::{Group, Income, Scenario, Tranches};
+
+/// Meetings hardly ever reach their quorum if more than this share of them miss it.
+const MAX_MISSED_QUORUM_SHARE: f64 = 0.75;
+
+/// Why a rule set that leads on a criterion is not called better for it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum NoCredit {
+    /// Its meetings hardly ever reach their quorum.
+    MissesQuorum,
+    /// It runs out of money clearly more often than the other.
+    RunsOutOfMoney,
+    /// It leaves clearly more requests undecided.
+    LeavesUndecided,
+    /// It delivers clearly less value.
+    DeliversLess,
+    /// It has the same funders, pledges and exit terms, so it only leaves more of the money unused.
+    SpendsLess,
+}
+
+impl NoCredit {
+    /// Returns what the leading rule set does, to follow its name or "it".
+    pub fn reason(self) -> &'static str {
+        match self {
+            NoCredit::MissesQuorum => "hardly ever has a quorum",
+            NoCredit::RunsOutOfMoney => "runs out of money",
+            NoCredit::LeavesUndecided => "leaves requests undecided",
+            NoCredit::DeliversLess => "gets less done",
+            NoCredit::SpendsLess => "only spends less",
+        }
+    }
+}
+
+/// Returns whether meetings hardly ever reach their quorum, given the mean of `missed_quorum_share`.
+pub fn hardly_ever_has_quorum(missed_share: Option<f64>) -> bool {
+    missed_share.is_some_and(|share| share > MAX_MISSED_QUORUM_SHARE)
+}
+
+/// Who gives how much, when, and on what terms it can be taken back. Names play no part.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Funding {
+    pledges: Vec<Pledges>,
+    /// Those of each version of the rules, without repeats.
+    terms: Vec<(Exit, Option<Income>)>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+struct Pledges {
+    count: u32,
+    each: Distribution,
+    listed: Vec<Option<f64>>,
+    tranches: Option<Tranches>,
+}
+
+impl Funding {
+    pub fn of(scenario: &Scenario) -> Funding {
+        let gives = |group: &&Group| group.pledge.median() > 0.0 || group.members.iter().any(|member| member.pledge > Some(0.0));
+        let pledges = |group: &Group| {
+            let listed = group.members.iter().map(|member| member.pledge).collect();
+            Pledges { count: group.count, each: group.pledge, listed, tranches: group.tranches }
+        };
+        let mut pledges = Vec::from_iter(scenario.groups.iter().filter(gives).map(pledges));
+        pledges.sort_by(|one, other| one.each.median().total_cmp(&other.each.median()).then(one.count.cmp(&other.count)));
+        let versions = scenario.all_versions().map(|(.., rules)| &rules.organisation);
+        let mut terms = Vec::from_iter(versions.map(|organisation| (organisation.exit, organisation.treasury.income)));
+        terms.dedup();
+        Funding { pledges, terms }
+    }
+}
+
+/// What is known of the rule sets, each identified by its index.
+pub(crate) struct Evidence<'a> {
+    /// Whether the first of two rule sets is worse on a criterion by enough to count, for whatever reason.
+    pub is_behind: &'a dyn Fn(Row, [usize; 2]) -> bool,
+    /// A rule set's mean of `missed_quorum_share`.
+    pub missed_quorums: &'a dyn Fn(usize) -> Option<f64>,
+    pub fundings: &'a [Funding],
+}
+
+impl Evidence<'_> {
+    /// The criteria that [`Evidence::is_behind`] and [`Evidence::missed_quorums`] are asked about.
+    pub const ROWS: [Row; 5] = [Row::Quorum, Row::RunsOut, Row::Open, Row::Value, Row::Stopped];
+
+    /// Returns why a lead over a rival would earn no credit; `None` if it would. Without a `row`, the lead is in a metric that no
+    /// criterion resembles.
+    pub fn no_credit(&self, row: Option<Row>, [leader, rival]: [usize; 2]) -> Option<NoCredit> {
+        use Row::{Dependence, Failed, Harmful, Long, Open, Paid, RunsOut, Shortfall, Stopped, Taken, Unpaid, Value, Wait};
+        if hardly_ever_has_quorum((self.missed_quorums)(leader)) {
+            return Some(NoCredit::MissesQuorum);
+        }
+        let row = row?;
+        let lags = |row: Row| (self.is_behind)(row, [leader, rival]);
+        let has_same_funding = || self.fundings.get(leader) == self.fundings.get(rival);
+        let is_helped_by_lack_of_money = match row {
+            Harmful | Paid | Open | Wait | Long | Dependence | Shortfall => lags(RunsOut),
+            // Money that runs out because it was put to work was not left for thieves, and that is a gain.
+            Taken => lags(RunsOut) && lags(Value),
+            _ => false,
+        };
+        if is_helped_by_lack_of_money {
+            return Some(NoCredit::RunsOutOfMoney);
+        }
+        if matches!(row, Harmful | Paid | Stopped | Wait | Long | Dependence | Shortfall) && lags(Open) {
+            return Some(NoCredit::LeavesUndecided);
+        }
+        let is_helped_by_doing_less = match row {
+            Dependence | Shortfall => return has_same_funding().then_some(NoCredit::SpendsLess),
+            // It rejects more of everything. One that tells good from bad better keeps its credit.
+            Harmful => lags(Stopped),
+            RunsOut | Unpaid => has_same_funding(),
+            Failed => has_same_funding() && (self.is_behind)(RunsOut, [rival, leader]),
+            _ => false,
+        };
+        (is_helped_by_doing_less && lags(Value)).then_some(NoCredit::DeliversLess)
+    }
+}
+
+/// Returns the criterion whose rules of credit apply to a metric: its own, or one that doing less improves in the same way.
+pub(crate) fn criterion_like(metric: &str) -> Option<Row> {
+    const BY_PREFIX: [(&str, Row); 14] = [
+        ("delay_", Row::Wait),
+        ("delivery_delay_", Row::Wait),
+        ("backlog", Row::Wait),
+        ("idle_share", Row::Wait),
+        ("governance_hours_", Row::Wait),
+        ("harm_passed_", Row::Harmful),
+        ("dependency_", Row::Dependence),
+        ("runway_days", Row::RunsOut),
+        ("drained_share", Row::Taken),
+        ("net_loss", Row::Taken),
+        ("captured", Row::Taken),
+        ("purpose_distance", Row::Harmful),
+        ("cell_drift", Row::Harmful),
+        ("lapsed_share", Row::Stopped),
+    ];
+    let own = Row::EVERY.iter().copied().find(|row| row.metric_id() == metric);
+    own.or_else(|| BY_PREFIX.into_iter().find(|(prefix, _)| metric.starts_with(prefix)).map(|(_, row)| row))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_lead_earns_no_credit_where_doing_less_or_lack_of_money_explains_it() {
+        use NoCredit::{DeliversLess, LeavesUndecided, RunsOutOfMoney, SpendsLess};
+        use Row::{Failed, Harmful, Open, Power, RunsOut, Shortfall, Stopped, Taken, Value, Wait};
+        let funding = |lock_up: u32| Funding {
+            pledges: Vec::new(),
+            terms: vec![(Exit::resigning(folkmoot_base::units::Ticks(lock_up)), None)],
+        };
+        // The criterion, where the leader lags, where its rival lags, and whether their funding is the same.
+        for (row, lags, rival_lags, is_same, expected) in [
+            (Shortfall, &[][..], &[][..], true, Some(SpendsLess)),
+            (Shortfall, &[Value], &[], false, None),
+            (Shortfall, &[RunsOut], &[], false, Some(RunsOutOfMoney)),
+            (Harmful, &[RunsOut], &[], true, Some(RunsOutOfMoney)),
+            (Harmful, &[Value, Stopped], &[], true, Some(DeliversLess)),
+            (Harmful, &[Value], &[], true, None),
+            (Harmful, &[Stopped], &[], true, None),
+            (Wait, &[RunsOut], &[], true, Some(RunsOutOfMoney)),
+            (Wait, &[Open], &[], true, Some(LeavesUndecided)),
+            (Wait, &[Value], &[], true, None),
+            (Taken, &[RunsOut], &[], true, None),
+            (Taken, &[RunsOut, Value], &[], true, Some(RunsOutOfMoney)),
+            (RunsOut, &[Value], &[], true, Some(DeliversLess)),
+            (RunsOut, &[Value], &[], false, None),
+            (RunsOut, &[], &[], true, None),
+            (Failed, &[Value], &[RunsOut], true, Some(DeliversLess)),
+            (Failed, &[Value], &[], true, None),
+            (Power, &[Value, RunsOut, Open], &[], true, None),
+        ] {
+            let evidence = Evidence {
+                is_behind: &|row, [of, _]| [lags, rival_lags][of].contains(&row),
+                missed_quorums: &|_| None,
+                fundings: &[funding(0), funding(u32::from(!is_same))],
+            };
+            assert_eq!(evidence.no_credit(Some(row), [0, 1]), expected, "{row:?}, behind on {lags:?}");
+        }
+    }
+
+    #[test]
+    fn nothing_earns_credit_once_more_than_three_meetings_in_four_miss_their_quorum() {
+        let evidence = Evidence { is_behind: &|_, _| false, missed_quorums: &|set| Some([0.75, 0.76][set]), fundings: &[] };
+        for row in [Some(Row::Power), Some(Row::Value), None] {
+            assert_eq!([[0, 1], [1, 0]].map(|pair| evidence.no_credit(row, pair)), [None, Some(NoCredit::MissesQuorum)]);
+        }
+    }
+}
