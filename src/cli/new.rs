@@ -106,7 +106,7 @@ fn write_scenario(scenario: &Shipped, experiment: &Path) -> Result<(), Failure> 
 fn render_section((folder, kind, heading): (&'static str, Kind, &str)) -> String {
     let mut presets: Vec<&Preset> = shipped::in_folder(folder).collect();
     // The order that suits a newcomer: the headline comparison, then `PRESETS`.
-    let order = [&["partnership", "funder_control"][..], &PRESETS.map(|preset| preset.name)].concat();
+    let order = [&["partnership", "funder_approval", "funder_control"][..], &PRESETS.map(|preset| preset.name)].concat();
     presets.sort_by_key(|preset| order.iter().position(|name| *name == preset.name).unwrap_or(order.len()));
     let width = presets.iter().map(|preset| preset.name.len()).fold(19, usize::max);
     let line = |preset: &Preset| {

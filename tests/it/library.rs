@@ -190,7 +190,7 @@ mod slow {
         succeed("folkmoot new governance_models", folder);
         succeed("folkmoot sweep governance_models.toml --replicates 5 --plots svg --out swept", folder);
         let models = super::entries("models").into_iter().map(|entry| entry.name);
-        for name in models.chain(["partnership", "funder_control"].map(str::to_owned)) {
+        for name in models.chain(["partnership", "funder_control", "funder_approval"].map(str::to_owned)) {
             succeed(&format!("folkmoot run {name}.toml --honest --replicates 5 --plots none --out {name}"), folder);
             assert_point_equals_run(&folder.join("swept"), &folder.join(name));
         }

@@ -127,7 +127,8 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     };
     let report = run_with_progress(&variants, trials, if args.quick { 0 } else { SCREENING_RUNS }, args.threads, compute)?;
     let page = &report.page;
-    let summary = [page.finding.as_str(), format!("{} {}", page.price, page.condition).trim(), &page.decide].map(str::to_owned);
+    let (lead, scope) = (format!("{} {}", page.price, page.condition), page.power.as_ref().map_or("", |power| &power.scope));
+    let summary = [page.finding.as_str(), lead.trim(), scope, &page.decide];
     let text = || summary.iter().filter(|line| !line.is_empty()).fold(String::new(), |text, line| text + line + "\n");
     let output = Output::new(args.json, text, || &report).file("brief.html", html(page).into_bytes());
     // An empty file removes the table of an earlier page.

@@ -19,12 +19,12 @@ use std::process::ExitCode;
 const EXAMPLES: &str = "\
 Examples:
   folkmoot new partnership
-  folkmoot new funder_control
-  folkmoot compare funder_control.toml partnership.toml --honest
+  folkmoot new funder_approval
+  folkmoot compare funder_approval.toml partnership.toml --honest
   folkmoot compare partnership.toml \\
       --with 'week:decisions.operational.route.review.optimistic.window=\"7 days\"'
   folkmoot compare partnership.toml --with three:people.core.count=3 --with six:people.core.count=6
-  folkmoot compare partnership.toml funder_control.toml \\
+  folkmoot compare partnership.toml funder_approval.toml \\
       --metrics harm_passed_share,delay_median_days --out output/comparison
 
 The output says first if the money runs out, or meetings hardly ever reach their quorum. A verdict

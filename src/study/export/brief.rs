@@ -174,6 +174,10 @@ pub struct Power {
     pub sets: Vec<Vec<(String, Vec<Option<f64>>)>>,
     /// How to read it.
     pub note: String,
+    /// How much of the money single members can stop; empty if none can stop much.
+    pub vetoes: String,
+    /// What formal power leaves out; empty if that would tell no other story.
+    pub scope: String,
 }
 
 /// The most rows that fit on the slide.

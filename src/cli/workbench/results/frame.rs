@@ -8,6 +8,7 @@ use crate::experiment::brief::{Row, Trials, bounds};
 use crate::metrics::{GroupBalance, Milestone, PowerBalance};
 use crate::report::alerts::describe_alerts;
 use crate::report::brief::numbers::duration_words;
+use crate::report::power::indirect_leader;
 use crate::scenario::Scenario;
 use crate::story::plan_in_words;
 use crate::text::capital;
@@ -80,9 +81,13 @@ fn with_alerts(pair: &Pair, trials: &Trials, [main, qualifier]: [String; 2]) -> 
 /// Returns the main sentence, and the one that qualifies it.
 fn headline(pair: &Pair, trials: &Trials, findings: &Findings, wording: &Wording) -> [String; 2] {
     if pair.is_unchanged() {
-        let strongest = trials.power_balance(1, &pair.sides[1].scenario).strongest().cloned();
-        let power = strongest
-            .and_then(|it| Some(format!("Most power lies with the {}: {}", it.name, format::whole_percent(it.formal_power?))));
+        let balance = trials.power_balance(1, &pair.sides[1].scenario);
+        let in_office = balance.strongest().and_then(|group| Some((group, group.formal_power?)));
+        let (indirect, over) = (indirect_leader(&balance), if balance.is_about_spending { " over spending" } else { "" });
+        let how = if indirect.is_some() { " indirectly" } else { "" };
+        let power = indirect.or(in_office).map(|(group, share)| {
+            format!("Most power{over} lies{how} with the {}: {}", group.name, format::whole_percent(share))
+        });
         return [
             power.unwrap_or_else(|| "No request can pass under these rules".to_owned()),
             "Change a rule to see what it does.".to_owned(),

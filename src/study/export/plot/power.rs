@@ -7,7 +7,7 @@ use super::lines::{self, Line};
 use super::number::percent;
 use super::panel::{self, add_heading};
 use super::phases;
-use super::power_bars::{self, FORMAL, MONEY, Measure, Row};
+use super::power_bars::{self, FORMAL, INDIRECT, MONEY, Measure, Row};
 use super::scenario_page::Page;
 use super::style::{MARGIN, NAME, WIDTH};
 use crate::export::RuleSetSummary;
@@ -111,7 +111,13 @@ fn key_facts(set: &RuleSetSummary) -> impl Iterator<Item = String> {
     let reserves =
         |share: f64| format!("{}: {} if the largest funder left.", capital(&set.power.reserves_label()), percent(share));
     let dependence = shortfall.or(set.power.funder_dependence.map(reserves)).filter(|_| MONEY.largest(set).is_some());
-    top.into_iter().chain(dependence)
+    let vetoes = set.power.groups.iter().filter_map(|group| Some((group, group.veto_share.filter(|share| *share > 0.5)?)));
+    let vetoes = Vec::from_iter(vetoes.map(|(group, share)| {
+        format!("{}the {} {}", if group.members == 1 { "" } else { "one of " }, group.name, percent(share))
+    }));
+    let vetoes = (set.power.is_about_spending && (1..=3).contains(&vetoes.len()))
+        .then(|| format!("Money that one member can stop alone: {}.", vetoes.join(", ")));
+    top.into_iter().chain(vetoes).chain(dependence)
 }
 
 /// The group with the largest share of a measure, or the number of groups that tie for it.
@@ -140,12 +146,18 @@ fn title(set: &RuleSetSummary, measures: &[Measure]) -> Option<String> {
         return leader(set, measure)
             .map(|top| format!("{}, largest share: {} ({})", capital(measure.label), top.name, top.share));
     };
+    let over = if set.power.is_about_spending { " over spending" } else { "" };
+    if let Some(behind) = leader(set, &INDIRECT).filter(|behind| set.power.has_indirect_power() && behind.name != name) {
+        let text =
+            format!("{name} hold{s} the most formal power{over} ({share}); indirectly, {} ({})", behind.name, behind.share);
+        return Some(capital(&text));
+    }
     let money = match leader(set, &MONEY) {
         Some(giver) if giver.name == name && !share.ends_with("each") => format!(" and give{s} the most money ({})", giver.share),
         Some(giver) => format!("; {} give{} the most money ({})", giver.name, giver.s, giver.share),
         None => String::new(),
     };
-    Some(capital(&format!("{name} hold{s} the most formal power ({share}){money}")))
+    Some(capital(&format!("{name} hold{s} the most formal power{over} ({share}){money}")))
 }
 
 fn comparison_title(sets: &[RuleSetSummary], measures: &[Measure]) -> String {

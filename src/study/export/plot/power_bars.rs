@@ -60,6 +60,16 @@ pub const FORMAL: Measure = Measure {
     adds_up: true,
 };
 
+/// Formal power through elections and without delegation.
+pub const INDIRECT: Measure = Measure {
+    label: "indirect power",
+    definition: "Indirect power: the same if electors hold the seats that they fill, and nobody delegates.",
+    note: "of electors and holders",
+    family: "indirect_power",
+    field: Some(|group| group.indirect_power),
+    ..FORMAL
+};
+
 const SWUNG: Measure = Measure {
     label: PowerBalance::LABELS[2],
     definition: "Decisions swung: those that would have gone differently without the group; they need not add up to 100 %.",
@@ -93,12 +103,14 @@ const DECISIVE: Measure = Measure {
 };
 
 impl Measure {
-    /// Returns the measures that have a column: the three of the account of power, or what the results have in their place.
+    /// Returns the measures that have a column: those of the account of power, or what the results have in their place.
     pub fn available(sets: &[RuleSetSummary]) -> Vec<Measure> {
         let n_sets = |measure: &Measure| sets.iter().filter(|set| measure.largest(set).is_some()).count();
         let is_complete = sets.iter().all(|set| set.metrics.contains_key("funder_dependence"));
         let either = |new: Measure, old: Measure| if !is_complete && n_sets(&old) > n_sets(&new) { old } else { new };
-        [either(MONEY, DEPENDENCE), FORMAL, either(SWUNG, DECISIVE)].into_iter().filter(|measure| n_sets(measure) > 0).collect()
+        let indirect = sets.iter().any(|set| set.power.has_indirect_power()).then_some(INDIRECT);
+        let measures = [Some(either(MONEY, DEPENDENCE)), Some(FORMAL), indirect, Some(either(SWUNG, DECISIVE))];
+        measures.into_iter().flatten().filter(|measure| n_sets(measure) > 0).collect()
     }
 
     fn id(&self, group: &GroupBalance) -> String {
