@@ -85,13 +85,16 @@ const TICK: &str = "class=\"tick\"";
 #[test]
 fn the_recommendation_follows_the_priority_and_the_page_names_the_order_that_changes_it() {
     let (said, _) = written(&[&PATRON, &QUICK]);
-    assert!(said.starts_with("Choose ‘Equal votes’: it shares power more evenly"), "{said}");
+    assert!(said.starts_with("Choose ‘Equal votes’ over ‘Patron’: it shares power over spending more evenly"), "{said}");
     assert!(said.contains("But it ") && said.contains(" later"), "{said}");
     assert!(said.contains("Our priorities, in order: power, delivery, safety, speed."), "{said}");
     assert!(said.contains("speed comes first, choose ‘Patron’."), "{said}");
     let (said, page) = written(&[&PATRON, &QUICK, &["--priority", "speed"]]);
-    assert!(said.starts_with("Choose ‘Patron’: it decides "), "{said}");
-    assert!(said.contains("But it shares power less evenly") && said.contains("the patron can block all work"), "{said}");
+    assert!(said.starts_with("Choose ‘Patron’ over ‘Equal votes’: it decides "), "{said}");
+    assert!(
+        said.contains("But it shares power over spending less evenly") && said.contains("the patron can stop most spending"),
+        "{said}"
+    );
     assert!(said.contains("Our priorities, in order: speed, power, delivery, safety."), "{said}");
     assert!(between(&page, "id=\"slide\"", "</table>").contains("Typical wait"), "the slide shows what its title claims");
 }
@@ -181,7 +184,7 @@ fn an_attack_is_presented_as_a_test_and_honest_removes_every_word_of_it() {
     let (_, page) = written(&[&PATRON, &QUICK, &["--set", &attack]]);
     assert!(
         page.contains("we suppose that two of the members are dishonest and overcharge every month")
-            && page.contains("Money lost in the attack test")
+            && between(&page, "Money lost", "</th>").contains("in the attack test")
     );
     assert!(between(&page, "<h1>", "</h1>").contains("shares power"));
     let (_, page) = written(&[&PATRON, &QUICK, &["--set", &attack, "--honest"]]);
@@ -224,11 +227,11 @@ fn a_rule_set_that_decides_nothing_is_out_and_gets_no_tick_for_its_few_errors() 
     assert_eq!(json["recommendation"]["unworkable"], json!(["Stalled"]));
     assert!(page.contains("‘Stalled’ is out: it "));
     assert_eq!(ticks("open_at_horizon_share"), [true, false]);
-    assert!(["good_blocked_share", "harm_passed_share_honest", "funder_dependence"].iter().all(|id| !ticks(id)[1]));
+    assert!(["good_blocked_share", "harm_passed_share_honest", "funder_shortfall"].iter().all(|id| !ticks(id)[1]));
 }
 
 #[test]
-fn the_flagship_names_the_veto_and_the_funders_and_agrees_with_compare() {
+fn the_flagship_names_the_funders_and_agrees_with_compare() {
     let folder = tempfile::tempdir().expect("there is room");
     let files = ["funder_control", "partnership"].map(|name| format!("{}/scenarios/{name}.toml", env!("CARGO_MANIFEST_DIR")));
     let json = |verb: &str, args: &[&str]| {
@@ -246,7 +249,7 @@ fn the_flagship_names_the_veto_and_the_funders_and_agrees_with_compare() {
     }
     assert!(mean("team_autonomy_share", "b") < mean("local_share", "b") - 0.05, "dishonest requests are no autonomy");
     let page = brief["page"].to_string();
-    for words in ["but any one of the core team can stop most spending", "Community", "Three other teams"] {
+    for words in ["Community", "Three other teams"] {
         assert!(page.contains(words), "{words}");
     }
 }

@@ -2,6 +2,7 @@
 
 mod accountability;
 mod accountability_reports;
+mod advice;
 mod alloc;
 mod anchors;
 mod attack;

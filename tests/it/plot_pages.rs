@@ -85,7 +85,7 @@ fn the_numbers_in_the_power_plot_are_those_of_the_summary() {
     }
     let text = drawn.join(" ");
     assert!(text.contains(&format!("single member holds {} of", means("formal_power_top")[0])), "{text}");
-    assert!(text.contains(&format!("Dependence on a funder: {} of", means("funder_dependence")[0])), "{text}");
+    assert!(text.contains(&format!("Shortfall if the largest funder leaves: {} of", means("funder_shortfall")[0])), "{text}");
 }
 
 #[test]
@@ -99,6 +99,6 @@ fn results_without_formal_power_are_drawn_under_the_names_of_what_they_have() {
         .expect("it is written");
     succeed(&place, "plot old old --out both");
     let [power, front] = ["power", "front"].map(|stem| texts(&read(&place, &format!("both/plots/{stem}.svg"))).join(" "));
-    assert!(power.contains("Decisive") && power.contains("Dependence on a funder") && front.contains("most decisive group"));
+    assert!(power.contains("Decisive") && power.contains("Reserves short") && front.contains("most decisive group"));
     assert!(!(power + &front).to_lowercase().contains("formal power"));
 }

@@ -1,5 +1,6 @@
 //! The workbench's server admits only its own page, and stays inside the opened folder. `tests/browser` tests the page.
 
+use crate::advice::{FOUNDATION, FOUNDATION_LEAVES};
 use crate::cli::{Place, code, stderr};
 use serde_json::{Value, json};
 use std::fs;
@@ -204,6 +205,22 @@ fn the_last_frame_has_the_numbers_of_its_command_and_an_assumption_changes_both_
             row["id"]
         );
     }
+}
+
+#[test]
+fn losing_the_main_funder_is_headlined_as_a_loss_and_its_side_effects_earn_no_credit() {
+    let server = Server::start();
+    let write = |text: &str| server.post("edit", &json!({ "op": "text", "text": text })).1["revision"].clone();
+    write(FOUNDATION);
+    assert_eq!(server.post("pin", &json!({})).0, 200);
+    let revision = write(&(FOUNDATION.to_owned() + FOUNDATION_LEAVES));
+    let frame = server.message("results", |frame| frame["revision"] == revision && frame["n"].as_u64() >= Some(200));
+    let [title, lead] = [0, 1].map(|line| frame["headline"][line].as_str().unwrap());
+    assert!(title.starts_with("Under the draft the money runs out in month "), "{title}");
+    assert!(lead.starts_with("The draft delivers ") && lead.contains("% less value") && !lead.contains("bad ideas"), "{lead}");
+    assert_eq!(frame["presented"][0], "delivered_value_per_month");
+    let bad_ideas = frame["rows"].as_array().unwrap().iter().find(|row| row["id"] == "harm_passed_share_honest").unwrap();
+    assert_eq!(bad_ideas["difference"]["interval"], "no credit: the draft runs out of money");
 }
 
 #[test]

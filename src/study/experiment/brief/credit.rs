@@ -4,7 +4,7 @@
 use super::row::Row;
 use folkmoot_base::dice::Distribution;
 use folkmoot_base::rules::Exit;
-use folkmoot_model::scenario::{Group, Income, Scenario, Tranches};
+use folkmoot_model::scenario::{Group, Income, Pays, Scenario, Tranches};
 
 /// Meetings hardly ever reach their quorum if more than this share of them miss it.
 const MAX_MISSED_QUORUM_SHARE: f64 = 0.75;
@@ -43,12 +43,14 @@ pub fn hardly_ever_has_quorum(missed_share: Option<f64>) -> bool {
     missed_share.is_some_and(|share| share > MAX_MISSED_QUORUM_SHARE)
 }
 
-/// Who gives how much, when, and on what terms it can be taken back. Names play no part.
+/// Who gives how much, on what terms it can be taken back, and how much is asked for. Names play no part.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Funding {
     pledges: Vec<Pledges>,
     /// Those of each version of the rules, without repeats.
     terms: Vec<(Exit, Option<Income>)>,
+    /// The ideas per day and their cost, of each stream that pays for work or purchases.
+    requests: Vec<(f64, Distribution)>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -71,7 +73,10 @@ impl Funding {
         let versions = scenario.all_versions().map(|(.., rules)| &rules.organisation);
         let mut terms = Vec::from_iter(versions.map(|organisation| (organisation.exit, organisation.treasury.income)));
         terms.dedup();
-        Funding { pledges, terms }
+        let paying = scenario.sources.iter().filter(|it| it.per_day > 0.0 && matches!(it.pays, Pays::Work(_) | Pays::AtOnce));
+        let mut requests = Vec::from_iter(paying.map(|source| (source.per_day, source.cost)));
+        requests.sort_by(|one, other| one.0.total_cmp(&other.0).then(one.1.median().total_cmp(&other.1.median())));
+        Funding { pledges, terms, requests }
     }
 }
 
@@ -85,37 +90,42 @@ pub(crate) struct Evidence<'a> {
 }
 
 impl Evidence<'_> {
-    /// The criteria that [`Evidence::is_behind`] and [`Evidence::missed_quorums`] are asked about.
+    /// The criteria that are asked about, besides that of the lead itself.
     pub const ROWS: [Row; 5] = [Row::Quorum, Row::RunsOut, Row::Open, Row::Value, Row::Stopped];
 
     /// Returns why a lead over a rival would earn no credit; `None` if it would. Without a `row`, the lead is in a metric that no
     /// criterion resembles.
     pub fn no_credit(&self, row: Option<Row>, [leader, rival]: [usize; 2]) -> Option<NoCredit> {
-        use Row::{Dependence, Failed, Harmful, Long, Open, Paid, RunsOut, Shortfall, Stopped, Taken, Unpaid, Value, Wait};
+        use Row::*;
         if hardly_ever_has_quorum((self.missed_quorums)(leader)) {
             return Some(NoCredit::MissesQuorum);
         }
-        let row = row?;
         let lags = |row: Row| (self.is_behind)(row, [leader, rival]);
-        let has_same_funding = || self.fundings.get(leader) == self.fundings.get(rival);
+        let leads = |row: Row| (self.is_behind)(row, [rival, leader]);
+        let is_starved = || lags(RunsOut) && lags(Value);
         let is_helped_by_lack_of_money = match row {
-            Harmful | Paid | Open | Wait | Long | Dependence | Shortfall => lags(RunsOut),
-            // Money that runs out because it was put to work was not left for thieves, and that is a gain.
-            Taken => lags(RunsOut) && lags(Value),
-            _ => false,
+            Some(Harmful | Paid | Open | Wait | Long | Dependence | Shortfall) => lags(RunsOut),
+            // The rules set these; lack of money moves them only a little.
+            Some(row @ (Power | Autonomy)) => is_starved() && !leads(row),
+            Some(Quorum | Failed) => false,
+            _ => is_starved(),
         };
         if is_helped_by_lack_of_money {
             return Some(NoCredit::RunsOutOfMoney);
         }
+        let row = row?;
         if matches!(row, Harmful | Paid | Stopped | Wait | Long | Dependence | Shortfall) && lags(Open) {
             return Some(NoCredit::LeavesUndecided);
         }
+        let [own, other] = [leader, rival].map(|set| self.fundings.get(set));
+        let has_same_funders = || own.map(|it| (&it.pledges, &it.terms)) == other.map(|it| (&it.pledges, &it.terms));
         let is_helped_by_doing_less = match row {
-            Dependence | Shortfall => return has_same_funding().then_some(NoCredit::SpendsLess),
+            Dependence | Shortfall => return has_same_funders().then_some(NoCredit::SpendsLess),
             // It rejects more of everything. One that tells good from bad better keeps its credit.
             Harmful => lags(Stopped),
-            RunsOut | Unpaid => has_same_funding(),
-            Failed => has_same_funding() && (self.is_behind)(RunsOut, [rival, leader]),
+            // With the same money and the same requests, its money lasts because its rules hold work back.
+            RunsOut | Unpaid => own == other,
+            Failed => own == other && leads(RunsOut),
             _ => false,
         };
         (is_helped_by_doing_less && lags(Value)).then_some(NoCredit::DeliversLess)
@@ -152,9 +162,10 @@ mod tests {
     fn a_lead_earns_no_credit_where_doing_less_or_lack_of_money_explains_it() {
         use NoCredit::{DeliversLess, LeavesUndecided, RunsOutOfMoney, SpendsLess};
         use Row::{Failed, Harmful, Open, Power, RunsOut, Shortfall, Stopped, Taken, Value, Wait};
-        let funding = |lock_up: u32| Funding {
+        let funding = |notice: u32| Funding {
             pledges: Vec::new(),
-            terms: vec![(Exit::resigning(folkmoot_base::units::Ticks(lock_up)), None)],
+            terms: vec![(Exit::resigning(folkmoot_base::units::Ticks(notice)), None)],
+            requests: Vec::new(),
         };
         // The criterion, where the leader lags, where its rival lags, and whether their funding is the same.
         for (row, lags, rival_lags, is_same, expected) in [
@@ -175,7 +186,8 @@ mod tests {
             (RunsOut, &[], &[], true, None),
             (Failed, &[Value], &[RunsOut], true, Some(DeliversLess)),
             (Failed, &[Value], &[], true, None),
-            (Power, &[Value, RunsOut, Open], &[], true, None),
+            (Power, &[Value, RunsOut, Open], &[Power], true, None),
+            (Power, &[Value, RunsOut], &[], true, Some(RunsOutOfMoney)),
         ] {
             let evidence = Evidence {
                 is_behind: &|row, [of, _]| [lags, rival_lags][of].contains(&row),
