@@ -4,7 +4,7 @@ use super::json::{self, merge};
 use super::{Alternative, invalid, number_format::distinct};
 use crate::error::Error;
 use crate::experiment::compare::{Change, Comparison, Contrast, Pair};
-use crate::metrics::{Column, Columns, waits_by_kind};
+use crate::metrics::{Column, Columns, Unit, waits_by_kind};
 use crate::runs::MODEL_VERSION;
 use crate::story::outcome_word;
 use serde::{Serialize, Serializer};
@@ -23,7 +23,7 @@ pub struct CompareReport<'a> {
 }
 
 /// Checks that all rule sets have the named metrics. With none named, returns the organisation-wide metrics and the waits by
-/// kind of decision.
+/// kind of decision, but value delivered only if the rule sets have one currency.
 ///
 /// # Errors
 /// When a rule set lacks a named metric.
@@ -32,7 +32,9 @@ pub fn compared_metrics(variants: &[Alternative], named: &[String]) -> Result<Ve
     if named.is_empty() {
         let waits = waits_by_kind(&Vec::from_iter(variants.iter().map(|variant| &variant.scenario)));
         let is_shared = |column: &&Column| columns.iter().all(|others| others.all().any(|other| other.id == column.id));
-        let plain = columns[0].all().filter(|column| column.is_plain()).filter(is_shared).map(|column| column.id.clone());
+        let has_one_currency = variants.iter().all(|variant| variant.scenario.shares_currency_with(&variants[0].scenario));
+        let is_comparable = |column: &&Column| column.is_plain() && (has_one_currency || column.unit != Unit::MeritPerMonth);
+        let plain = columns[0].all().filter(is_comparable).filter(is_shared).map(|column| column.id.clone());
         return Ok(plain.chain(waits.into_iter().map(|(_, id)| id)).collect());
     }
     for id in named {
@@ -48,6 +50,20 @@ impl CompareReport<'_> {
     /// Returns the metric of a contrast.
     pub(crate) fn metric(&self, contrast: &Contrast) -> &Column {
         &self.comparison.standings[contrast.metric].metric
+    }
+
+    /// Returns the unit of value of all rule sets; `None` if they have no common one.
+    pub(crate) fn value_unit(&self) -> Option<f64> {
+        let first = &self.variants[0].scenario;
+        self.variants.iter().all(|variant| variant.scenario.shares_value_unit_with(first)).then(|| first.value_unit())
+    }
+
+    /// States the unit of value, or that there is no common one.
+    pub(crate) fn describe_value_unit(&self) -> String {
+        match self.value_unit() {
+            Some(_) => self.variants[0].scenario.describe_value_unit(),
+            None => "Value delivered cannot be compared: the rule sets have no common unit.".to_owned(),
+        }
     }
 
     /// Returns the labels of the two rule sets of a pair.
@@ -116,6 +132,7 @@ impl Serialize for CompareReport<'_> {
             "seed": json::seed(self.variants[0].scenario.seed),
             "replicates": self.replicates,
             "model_version": MODEL_VERSION,
+            "value_unit": self.value_unit(),
             "scenarios": Value::from_iter(scenarios),
             "metrics": Value::from_iter(metrics),
             "pairs": Value::from_iter(pairs.iter().map(|pair| self.pair_json(pair))),

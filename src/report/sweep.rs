@@ -24,6 +24,8 @@ pub struct SweepReport<'a> {
     pub runs_failed: u64,
     /// The design points; empty for a shard.
     pub points: Vec<PointReport<'a>>,
+    /// The cost of the work of merit 1 that counts as a value of 1; see [`Plan::value_unit`].
+    pub value_unit: Option<f64>,
 }
 
 /// The results at one design point.
@@ -51,7 +53,16 @@ impl<'a> SweepReport<'a> {
         });
         let (experiment, scenario, seed) = (&plan.name, &plan.base.name, plan.base.seed);
         let (runs, runs_failed) = (results.runs.total(), results.runs.failed());
-        SweepReport { experiment, scenario, seed, model_version, runs, runs_failed, points: points.collect() }
+        SweepReport {
+            experiment,
+            scenario,
+            seed,
+            model_version,
+            runs,
+            runs_failed,
+            points: points.collect(),
+            value_unit: plan.value_unit(),
+        }
     }
 }
 

@@ -1,6 +1,6 @@
 //! A rule set in a comparison: a scenario with its label and the edits that produced it.
 
-use super::command_line::{Edit, Line, with_seed};
+use super::command_line::{Edit, Line, honest_edits, with_seed};
 use crate::plan::called;
 use crate::scenario::{Parameter, Problem, Problems, Scenario};
 use crate::text::{capital, count};
@@ -10,6 +10,9 @@ use toml::{Table, Value};
 
 /// Top-level keys that do not describe the organisation.
 const DESCRIPTIVE_KEYS: [&str; 5] = ["title", "question", "currency", "names", "seed"];
+
+/// Keys that a comparison sets to keep its rule sets alike.
+const SHARED_KEYS: [&str; 2] = ["value.unit", "prices.funds"];
 
 /// One rule set of a comparison.
 pub struct Alternative {
@@ -35,6 +38,23 @@ impl Alternative {
         let (scenario, warnings) = Scenario::load_with(&path, edits)?;
         let edits = edits.iter().filter(|(path, _)| path != "seed").cloned().collect();
         Ok((Alternative { label, scenario, path, edits, is_derived: is_version }, warnings))
+    }
+
+    /// Gives this rule set the unit of value of the first in its comparison and, if it is a version of that one, its prices. The
+    /// commands that reproduce it then carry the edits; see [`Scenario::edits_to_share_defaults`].
+    ///
+    /// # Errors
+    /// When the file has become invalid.
+    pub fn share_defaults_with(&mut self, first: &Alternative) -> Result<(), Problems> {
+        let (own, first) = (&self.scenario, &first.scenario);
+        let shared = if self.is_derived { own.edits_to_share_defaults(first) } else { own.edits_to_share_unit(first) };
+        if !shared.is_empty() {
+            // Commands abbreviate these edits to `--honest` only if they come last.
+            let end = self.edits.strip_suffix(&honest_edits()).unwrap_or(&self.edits).len();
+            self.edits.splice(end..end, shared);
+            (self.scenario, _) = Scenario::load_with(&self.path, &with_seed(&self.edits, Some(self.scenario.seed)))?;
+        }
+        Ok(())
     }
 
     /// Returns the command that traces a proposal.
@@ -89,6 +109,7 @@ fn settings_by_path(scenario: &Scenario) -> BTreeMap<String, String> {
     for (key, value) in whole.iter().filter(|(key, _)| !DESCRIPTIVE_KEYS.contains(&key.as_str())) {
         flatten_settings(key.clone(), value, &mut all);
     }
+    all.retain(|path, _| !SHARED_KEYS.contains(&path.as_str()));
     all
 }
 

@@ -98,6 +98,7 @@ mod thresholds;
 mod tidy;
 mod trace;
 mod turnout;
+mod value_unit;
 mod vectors;
 mod versions;
 mod whole_way;

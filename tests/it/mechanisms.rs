@@ -605,7 +605,7 @@ fn what_they_say_is_written_out_and_read_again() {
     for path in entries {
         let scenario = Scenario::load(&path).unwrap_or_else(|problems| panic!("{problems}"));
         let again = Scenario::parse(&scenario.name, &scenario.resolved).unwrap_or_else(|problems| panic!("{problems}"));
-        assert_eq!(format!("{scenario:#?}"), format!("{again:#?}"), "{}", path.display());
+        assert_eq!(crate::scenario::meaning(&scenario), crate::scenario::meaning(&again), "{}", path.display());
     }
 }
 

@@ -63,6 +63,11 @@ fn a_short_file_will_do() {
     assert!((scenario.value.size_one() - 6_000.0).abs() < 0.01);
 }
 
+/// Returns all of a scenario but whether its author gave the reference cost, which the written-out file always gives.
+pub fn meaning(scenario: &Scenario) -> String {
+    format!("{:#?}", Scenario { has_default_reference_cost: false, ..scenario.clone() })
+}
+
 #[test]
 fn what_is_written_out_means_the_same() {
     let mut texts: Vec<(&str, String)> = PRESETS.iter().map(|preset| (preset.name, preset.text.to_owned())).collect();
@@ -70,7 +75,7 @@ fn what_is_written_out_means_the_same() {
     for (name, text) in texts {
         let scenario = Scenario::parse(name, &text).unwrap_or_else(|problems| panic!("{problems}"));
         let again = Scenario::parse(name, &scenario.resolved).unwrap_or_else(|problems| panic!("{problems}"));
-        assert_eq!(format!("{scenario:#?}"), format!("{again:#?}"));
+        assert_eq!(meaning(&scenario), meaning(&again));
     }
 }
 
@@ -812,7 +817,7 @@ deference = 0
     assert_eq!(scenario.organisation.fair, [0.6, 0.4, 0.0]);
     let again =
         Scenario::parse("small", &scenario.resolved).unwrap_or_else(|problems| panic!("{problems}\n{}", scenario.resolved));
-    assert_eq!(format!("{scenario:#?}"), format!("{again:#?}"));
+    assert_eq!(meaning(&scenario), meaning(&again));
 }
 
 #[test]

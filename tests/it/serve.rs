@@ -224,6 +224,23 @@ fn losing_the_main_funder_is_headlined_as_a_loss_and_its_side_effects_earn_no_cr
 }
 
 #[test]
+fn a_draft_has_the_unit_of_value_of_the_baseline_until_it_is_pinned() {
+    let server = Server::start();
+    let frame =
+        |revision: Value| server.message("results", |frame| frame["revision"] == revision && frame["n"].as_u64() > Some(0));
+    let unit = |frame: &Value| frame["method"].as_str().unwrap().split_once("1 = ").expect("the unit is stated").1.to_owned();
+    let before = unit(&frame(server.editor()["revision"].clone()));
+    let notes = "\n[proposals.notes]\nbody = 'core'\nkind = 'operational'\narrivals = '30 per month'\nsize = 10\n";
+    let text = server.editor()["text"].as_str().unwrap().to_owned() + notes;
+    let draft = frame(server.post("edit", &json!({ "op": "text", "text": text })).1["revision"].clone());
+    let value = draft["rows"].as_array().unwrap().iter().find(|row| row["id"] == "delivered_value_per_month").unwrap();
+    // In its own unit, the draft would deliver hundreds of times the value.
+    assert!(unit(&draft) == before && value["difference"]["values"][1].as_f64().unwrap().abs() < 10.0, "{value}");
+    assert!(server.editor()["rules"]["command"].as_str().unwrap().starts_with("folkmoot compare"));
+    assert_eq!(unit(&frame(server.post("pin", &json!({})).1["revision"].clone())), "work of merit 1 that costs €10.");
+}
+
+#[test]
 fn the_listed_changes_are_all_that_the_draft_proposes() {
     let server = Server::start();
     let changes = || Vec::from_iter(server.editor()["rules"]["changes"].as_array().unwrap().iter().map(|it| it["label"].clone()));

@@ -431,7 +431,7 @@ fn json_of_a_sweep_has_the_shape_that_the_help_promises() {
     let object: Value = serde_json::from_str(&stdout(&output)).expect("one object");
     let keys =
         |value: &Value| value.as_object().map(|object| object.keys().cloned().collect::<Vec<String>>()).unwrap_or_default();
-    assert_eq!(keys(&object), ["experiment", "model_version", "points", "runs", "runs_failed", "scenario", "seed"]);
+    assert_eq!(keys(&object), ["experiment", "model_version", "points", "runs", "runs_failed", "scenario", "seed", "value_unit"]);
     let point = &object["points"][3];
     assert_eq!((&point["axes"][WINDOW], &point["axes"][SEATS]), (&"7 days".into(), &3.into()));
     assert_eq!(keys(&point["metrics"]["harm_passed_share"]), ["high", "low", "mean", "method", "n", "sd"]);

@@ -2,6 +2,7 @@
 
 use crate::cli::{Failure, messages, plot_option};
 use crate::error::Error;
+use crate::experiment::origin::has_mixed_value_units;
 use crate::export::{Drawing, Plots};
 use crate::folder::{Delivery, Manifest, State, leave, refuse_old, refuse_results};
 use crate::tables::Tables;
@@ -19,7 +20,14 @@ pub fn default_folder(name: &str) -> String {
 /// As [`Tables::open`].
 pub fn open_tables(folder: &Path, worlds: &[String]) -> Result<Tables, Failure> {
     let tables = Tables::open(folder, worlds)?;
-    if let Some(manifest) = Manifest::read(folder)?.filter(|manifest| !manifest.is_current_model()) {
+    let manifest = Manifest::read(folder)?;
+    if manifest.as_ref().is_some_and(|manifest| has_mixed_value_units(folder, manifest)) {
+        messages::say(
+            "warning: the design points have different units of value, so value delivered cannot be compared between them",
+        );
+        messages::say("hint: a new sweep gives all points one unit, unless their currencies differ");
+    }
+    if let Some(manifest) = manifest.filter(|manifest| !manifest.is_current_model()) {
         let (model, read, asked) = (manifest.describe_model(), tables.n_rows(), manifest.asked());
         messages::say(&match manifest.status {
             State::Complete => format!("note: these are results of {model}"),

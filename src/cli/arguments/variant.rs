@@ -46,7 +46,7 @@ pub struct Files {
 }
 
 /// All of them, in the order of the line: files, then the versions of the first. `sets` are edits of all; without a seed all have
-/// that of the first.
+/// that of the first. All have its unit of value.
 ///
 /// # Errors
 /// Fewer than two, and what is wrong with a scenario.
@@ -62,9 +62,13 @@ pub fn load_all(files: &Files, sets: &[Edit], mut seed: Option<u64>) -> Result<V
     }
     let mut variants: Vec<Alternative> = Vec::new();
     for (at, (label, path, edits)) in names.into_iter().enumerate() {
-        let (variant, warnings) =
+        let (mut variant, warnings) =
             Alternative::load(label, path, &scenario::with_seed(&edits, seed), at >= files.scenarios.len())?;
         scenario::warn(&warnings);
+        if let Some(first) = variants.first() {
+            variant.share_defaults_with(first)?;
+            warn_of_other_currency(first, &variant);
+        }
         seed = Some(variant.scenario.seed);
         variants.push(variant);
     }
@@ -75,6 +79,13 @@ pub fn load_all(files: &Files, sets: &[Edit], mut seed: Option<u64>) -> Result<V
         }
     }
     Ok(variants)
+}
+
+fn warn_of_other_currency(first: &Alternative, other: &Alternative) {
+    if !other.scenario.shares_currency_with(&first.scenario) {
+        let [one, other] = [first, other].map(|it| format!("`{}` is in {}", it.label, it.scenario.currency));
+        messages::say(&format!("warning: {one} and {other}, so sums of money and value delivered cannot be compared"));
+    }
 }
 
 /// Label, file and edits of each. A result folder stands for the scenario that it is of.

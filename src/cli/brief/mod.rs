@@ -175,7 +175,8 @@ pub fn assumptions(
     let report = run_with_progress(variants, trials, SCREENING_RUNS, threads, |request, progress| {
         Ok(brief(request, &STOP, progress)?.map(|results| AssumptionsReport::new(request, &names, &results)))
     })?;
-    let output = Output::from_text(format!("{}\n\n{}", report.summary, aligned_table(&report.table)));
+    let unit = variants[0].scenario.describe_value_unit();
+    let output = Output::from_text(format!("{}\n{unit}\n\n{}", report.summary, aligned_table(&report.table)));
     let Some(folder) = out else { return output.print() };
     output.file("assumptions.csv", csv_table(report.table)).deliver(folder, folder)
 }

@@ -32,7 +32,8 @@ fn rule_set_plots<'t>(report: &CompareReport, command: &'t str) -> Vec<(&'static
     }
     let variants = report.variants.iter().zip(&report.comparison.summaries);
     let sets = variants.map(|(variant, metrics)| RuleSetSummary::new(&variant.title(), &variant.scenario, metrics.clone()));
-    let note = format!("Runs of each rule set: {}, seed {}.", report.replicates, report.variants[0].scenario.seed);
+    let (first, unit) = (&report.variants[0].scenario, report.describe_value_unit());
+    let note = format!("Runs of each rule set: {}, seed {}. {unit}", report.replicates, first.seed);
     Picture::of_rule_sets(&sets.collect::<Vec<RuleSetSummary>>(), &note, command)
 }
 

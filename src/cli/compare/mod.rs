@@ -34,7 +34,7 @@ the variation between runs. --all shows every row, and so does --metrics for the
 names.
 
 All rule sets use common random numbers and the seed of the first scenario, so in each run the same
-members face the same ideas. The columns are:
+members face the same ideas. They also use its unit of value. The columns are:
   difference  mean of second minus first, run by run, with Student's 95 % interval (Newcombe's for
               yes/no metrics); differences of shares are in percentage points
   runs        runs in which both rule sets have a value. Means are over these runs, also for
@@ -60,7 +60,7 @@ With --out, finished runs survive an interruption: repeat the command with --res
 
 With --out: contrasts.csv (a row per pair and metric), changes.csv (a row per kind of change) and
 plots/contrasts_A_B, plots/power and plots/front as SVG and PNG. With --json one object:
-  {seed, replicates, model_version,
+  {seed, replicates, model_version, value_unit,
    scenarios: [{label, scenario, command, runs_failed, power_balance}],
    metrics: {id: {n, best: [share]}},
    pairs: [{a, b, metrics: {id: {n, a, b, difference, low, high, method, variance_ratio, p, p_holm,

@@ -27,6 +27,10 @@ pub fn render(report: &CompareReport, all: bool) -> String {
         count(n as usize, "run", "runs"),
         first.seed
     );
+    let has_value = report.comparison.standings.iter().any(|standing| standing.metric.unit == Unit::MeritPerMonth);
+    if has_value || report.value_unit().is_none() {
+        text += &format!("{}\n", report.describe_value_unit());
+    }
     for (variant, failed) in report.variants.iter().zip(&report.comparison.failed).filter(|(_, failed)| **failed > 0) {
         text += &format!("{failed} runs of {} failed and are not counted.\n", variant.label);
     }

@@ -4,7 +4,7 @@ use crate::cli::command_line::Line;
 use crate::cli::number_format::{aligned_table, count, difference_suffix};
 use crate::cli::trace_text::{wrapped, wrapped_after};
 use crate::experiment::reform::{FINAL_FACTOR, ReformRequest, Reforms, RuleEffect};
-use crate::metrics::{Better, Column};
+use crate::metrics::{Better, Column, Unit};
 use crate::report::rule_changes::{RuleChangeReport, describe_shift, format_value, metric_effects, metric_name};
 use crate::text::capital;
 use folkmoot_base::format;
@@ -47,6 +47,7 @@ fn describe_method(request: &ReformRequest, found: &Reforms) -> String {
         (found.n_stalling > 0, format!("Changes excluded because they leave more proposals undecided: {}.", found.n_stalling)),
         (!found.finalists.is_empty(), finals),
         (scenario.groups.iter().any(|group| group.turnout.is_some()), turnout.to_owned()),
+        (metrics.iter().any(|metric| metric.unit == Unit::MeritPerMonth), scenario.describe_value_unit()),
         (found.runs_failed > 0, format!("Failed runs, not counted: {}.", found.runs_failed)),
     ] {
         text.extend(holds.then(|| format!(" {remark}")));

@@ -28,6 +28,9 @@ pub fn render(report: &TornadoReport, all: bool, command: &str) -> String {
         describe_runs(report)
     );
     text += &format!("\n{}\n\n{}", report.request.scenario.question, wrapped(&how, ""));
+    if report.found.outcomes.iter().any(|outcome| outcome.metric.unit == Unit::MeritPerMonth) {
+        text += &format!("{}\n", report.request.scenario.describe_value_unit());
+    }
     text.extend(report.found.outcomes.iter().map(|outcome| format!("\n{}", outcome_table(report, outcome))));
     let Tornado { idle, fixed, .. } = &report.found;
     if !idle.is_empty() {

@@ -48,7 +48,7 @@ impl Renderer<'_> {
             format!(",unchanged,with {means},with {most},wait,blocked,kept"),
         ];
         text += &aligned_table(heads.iter().map(|head| header_row(head)).chain(lettered(remedies).map(row)));
-        text += "\n";
+        text += &format!("{}\n\n", self.scenario.describe_value_unit());
         for (letter, remedy) in lettered(remedies).skip(1) {
             let doubt = if remedy.helps() { "" } else { " No significant benefit against an adapted plan." };
             let harm = remedy.burden.harm_passed_share.zip(remedies.baseline.burden.harm_passed_share);

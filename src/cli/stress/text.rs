@@ -153,7 +153,7 @@ impl<'a> Renderer<'a> {
         let head = header_row("Cost of buying a stage,if all others oppose,if nobody else takes part");
         let text = format!("\n{}\n", aligned_table(std::iter::once(head).chain(bounds.iter().map(row))));
         let prices = &self.scenario.organisation.prices;
-        let funds = Money((found.funds * Money::MAJOR as f64) as u64);
+        let funds = prices.base(Money((found.funds * Money::MAJOR as f64) as u64));
         let [insider, request, bribe] =
             [prices.insider, prices.request, prices.bribe].map(|price| self.approx(price.of(funds).major()));
         let but = if prices.groups.is_empty() { "" } else { " (different in some groups)" };

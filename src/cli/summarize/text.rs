@@ -2,6 +2,7 @@
 
 use crate::cli::number_format::{aligned_table, more_line, n_listed, prefixed, standing_mark, unit_suffix, value, with_unit};
 use crate::export::survey::shown_settings;
+use crate::metrics::Unit;
 use crate::report::SummaryReport;
 use crate::report::evidence::{finding_lines, has_replicates, interval_text, is_testable};
 use crate::stats::Sight;
@@ -15,6 +16,9 @@ pub fn render(report: &SummaryReport) -> String {
     let mut text =
         if report.settings.along.is_empty() { report.answers.iter().map(one).collect() } else { confounding_note(report) };
     text += &format!("\n{}\n", describe_runs(report));
+    if report.answers.iter().any(|answer| report.tables.metrics[answer.metric].unit == Some(Unit::MeritPerMonth)) {
+        text.extend(report.tables.about.value_unit_note.iter().map(|note| format!("{note}\n")));
+    }
     for answer in &report.answers {
         let heading = metric_heading(&report.tables.metrics[answer.metric]);
         text += &format!("\n{heading}\n{}", aligned_table(setting_rows(report, answer)));

@@ -100,8 +100,9 @@ A run that fails (it violates an invariant, has a value that is not a number, or
 --time-limit) gets a row with its status; `folkmoot replay RUN_ID` reproduces it. Once the sweep is
 complete, --resume repeats the runs that timed out.
 
-With --json: {experiment, scenario, seed, model_version, runs, runs_failed, points: [{point,
-  axes: {path: value}, metrics: {id: {n, mean, sd, low, high, method}}}]}; with --dry-run
+With --json: {experiment, scenario, seed, model_version, runs, runs_failed, value_unit,
+  points: [{point, axes: {path: value}, metrics: {id: {n, mean, sd, low, high, method}}}]};
+  with --dry-run
   {experiment, points, runs, seconds, longer, bytes}, where `longer` means that a pilot run did not finish in
   two seconds, so the time is a lower bound; or {error: {place, found, expected, hint}}.
 

@@ -68,6 +68,9 @@ fn describe_runs(plan: &Plan, swept: &SweepSummary, finished: &SweepResults) -> 
         text += &format!(" In brackets: 95 % intervals of the mean over {}.", swept.settings.over.word());
     }
     text += "\n";
+    if plan.value_unit().is_some() && reported_columns(plan).any(|column| column.unit == Unit::MeritPerMonth) {
+        text += &format!("{}\n", plan.base.describe_value_unit());
+    }
     if finished.runs.failed() > 0 {
         text += &format!("{} runs failed and are not counted below.\n", finished.runs.failed());
     }

@@ -130,10 +130,9 @@ fn brief_arguments(pair: &Pair, out: &Path) -> Result<Vec<String>, Rejection> {
     }
     let mut files = Vec::new();
     for ((name, side), title) in ["baseline.toml", "draft.toml"].into_iter().zip(&pair.sides).zip(brief_titles(pair)) {
-        let (file, text) = (
-            out.with_file_name(name),
-            apply(name, &snapshot(side), &with_seed(&[("title".to_owned(), quoted(&title))], Some(side.scenario.seed)))?,
-        );
+        let edits = [&side.shared_defaults[..], &[("title".to_owned(), quoted(&title))]].concat();
+        let (file, text) =
+            (out.with_file_name(name), apply(name, &snapshot(side), &with_seed(&edits, Some(side.scenario.seed)))?);
         write_new(&file, text.as_bytes())?;
         files.push(file.display().to_string());
     }

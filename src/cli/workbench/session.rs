@@ -3,7 +3,7 @@
 use super::folder::{self, Stamps};
 use super::rejection::Rejection;
 use crate::edit::{Preview, TextFile, Tree};
-use crate::report::command_line::with_seed;
+use crate::report::command_line::{Edit, with_seed};
 use crate::runs::sha256;
 use crate::scenario::{Problem, Problems, Scenario};
 use serde_json::{Value, json};
@@ -15,6 +15,7 @@ use std::sync::Arc;
 const MAX_HISTORY_BYTES: usize = 16_000_000;
 
 /// A valid rule set.
+#[derive(Clone)]
 pub struct Side {
     pub text: String,
     pub scenario: Scenario,
@@ -22,6 +23,8 @@ pub struct Side {
     /// With every default.
     pub resolved: Tree,
     pub warnings: Vec<Problem>,
+    /// The edits by which `scenario` differs from the text, to have the baseline's unit of value and prices.
+    pub shared_defaults: Vec<Edit>,
     /// The seed that the text gives; `scenario` may have another.
     own_seed: u64,
     tables: Vec<PathBuf>,
@@ -137,7 +140,8 @@ impl Session {
 
     /// Reads a text as if the file contained it, with its own seed or the given one.
     pub fn load_side(&self, text: &str, seed: Option<u64>) -> Result<Arc<Side>, Problems> {
-        let mut known = self.pair.iter().flat_map(|pair| &pair.sides).filter(|side| side.text == text);
+        let mut known =
+            self.pair.iter().flat_map(|pair| &pair.sides).filter(|side| side.text == text && side.shared_defaults.is_empty());
         if let Some(side) =
             known.find(|it| it.scenario.seed == seed.unwrap_or(it.own_seed) && it.stamps == folder::stamps(&it.tables))
         {
@@ -151,16 +155,37 @@ impl Session {
             (scenario, _) = Scenario::load_text(&self.path, text, &with_seed(&[], seed))?;
         }
         let (authored, resolved) = (Tree::parse("", text)?, Tree::parse("", &scenario.resolved)?);
-        Ok(Arc::new(Side { text: text.to_owned(), scenario, authored, resolved, warnings, own_seed, tables, stamps }))
+        Ok(Arc::new(Side {
+            text: text.to_owned(),
+            scenario,
+            authored,
+            resolved,
+            warnings,
+            shared_defaults: Vec::new(),
+            own_seed,
+            tables,
+            stamps,
+        }))
+    }
+
+    /// Reads the baseline and the draft.
+    fn load_sides(&self) -> Result<[Arc<Side>; 2], Problems> {
+        let draft = self.load_side(&self.texts[1], None)?;
+        let baseline = (self.texts[0] != draft.text).then(|| self.load_side(&self.texts[0], Some(draft.scenario.seed)));
+        let baseline = baseline.and_then(Result::ok).unwrap_or_else(|| draft.clone());
+        let shared_defaults = draft.scenario.edits_to_share_defaults(&baseline.scenario);
+        if shared_defaults.is_empty() {
+            return Ok([baseline, draft]);
+        }
+        let (scenario, _) = Scenario::load_text(&self.path, &draft.text, &shared_defaults)?;
+        Ok([baseline, Arc::new(Side { scenario, shared_defaults, ..Arc::unwrap_or_clone(draft) })])
     }
 
     /// Reads both texts. If the baseline is invalid, as a file may be when it is opened, the first valid draft takes its place.
     fn load(&mut self) {
         self.revision += 1;
-        match self.load_side(&self.texts[1], None) {
-            Ok(draft) => {
-                let baseline = (self.texts[0] != draft.text).then(|| self.load_side(&self.texts[0], Some(draft.scenario.seed)));
-                let sides = [baseline.and_then(Result::ok).unwrap_or_else(|| draft.clone()), draft];
+        match self.load_sides() {
+            Ok(sides) => {
                 self.texts[0].clone_from(&sides[0].text);
                 (self.pair, self.errors) = (Some(Pair { revision: self.revision, path: self.path.clone(), sides }), Vec::new());
             }

@@ -231,7 +231,7 @@ impl<'s> Record<'s> {
                     completed: None,
                     outcome: None,
                     worth: table.worth()[at],
-                    size: table.size()[at],
+                    size: self.scenario.value.in_unit(table.size()[at]),
                     risky: table.risk()[at] > self.scenario.sources[source.idx()].risk.median(),
                     adversary: table.adversary()[at],
                     local: true,

@@ -43,6 +43,7 @@ pub fn parse(
     // Likewise, the display name of a stage goes with the stage.
     file.names.retain(|name, _| has_part(&document, name) || !before.as_ref().is_some_and(|before| has_part(before, name)));
     let complete = !problems.iter().any(|problem| problem.severity == Severity::Error);
+    let has_default_reference_cost = file.value.reference_cost.is_none();
     resolve::fill(&mut file);
     let name = Path::new(shown).file_stem().map_or_else(String::new, |stem| stem.to_string_lossy().into_owned());
     let versions = if complete { VersionFiles::of(&document, &file) } else { Ok(VersionFiles::default()) };
@@ -61,8 +62,10 @@ pub fn parse(
     }
     if let Some(names) = &file.under {
         let frozen = write::write(version_files::freeze(&document, &file, names).map_err(Problems)?);
-        return parse(shown, &frozen, None, &[], results).map(|(frozen, _)| (frozen, warnings));
+        let (frozen, _) = parse(shown, &frozen, None, &[], results)?;
+        return Ok((Scenario { has_default_reference_cost, ..frozen }, warnings));
     }
+    scenario.has_default_reference_cost = has_default_reference_cost;
     scenario.resolved = write::write(file);
     Ok((scenario, warnings))
 }

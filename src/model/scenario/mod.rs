@@ -28,6 +28,7 @@ mod register;
 pub mod report;
 mod resolve;
 pub(crate) mod result_tables;
+mod shared_defaults;
 mod spending;
 mod syntax;
 mod version_files;
@@ -65,6 +66,7 @@ pub use resolve::rounded_down;
 pub use resource_demand::{Demand, MOST_MEMORY, MOST_RUNS, MOST_TICKS};
 pub use schema::json_schema;
 pub use set::{NONE, UNCHANGED, edited};
+pub use shared_defaults::describe_value_unit;
 pub(crate) use spending::approver_after;
 pub use spending::{Income, Limit, SpendingControl, TreasuryPolicy, Wallet};
 use syntax::{document, later_keys, read, retired, set, write};
@@ -169,6 +171,8 @@ pub struct Scenario {
     pub changes: Vec<Change>,
     /// The rules while changes are in force.
     pub versions: Versions,
+    /// Whether `value.reference_cost` follows from the streams of proposals, because neither the file nor an edit gives it.
+    pub has_default_reference_cost: bool,
 }
 
 impl Group {

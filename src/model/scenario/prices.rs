@@ -62,5 +62,16 @@ with_defaults! {
         pub lendable: Ratio = Ratio::percent(5),
         /// Fee for borrowing tokens, as a share of their value per day or part of a day. Default: 0.1%, assumed.
         pub interest: Ratio = Ratio { num: 1, den: 1_000 },
+        /// Amount that stands for all money in these prices, in currency units. Default: all money; in a variant or a design
+        /// point, the expected money of the scenario that is varied.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub funds: Option<Money> = None,
+    }
+}
+
+impl Prices {
+    /// Returns the amount that these prices are shares of, in an organisation with this much money.
+    pub fn base(&self, all_money: Money) -> Money {
+        self.funds.unwrap_or(all_money)
     }
 }

@@ -65,7 +65,7 @@ pub fn build_page(context: &Context, options: &PageOptions, quick: bool) -> Hand
         power: Some(power::power_chart(context)).filter(|chart| !chart.sets[0].is_empty()),
         timeline: timeline::timeline_rows(context),
         tables: if options.for_researchers { appendix::tables(context) } else { Vec::new() },
-        note: "A simulation, not a forecast.".to_owned(),
+        note: format!("A simulation, not a forecast. {}", scenarios[0].describe_value_unit()),
         again: format!("Folkmoot {}: {}", env!("CARGO_PKG_VERSION"), options.command),
     }
 }

@@ -5,7 +5,7 @@ use super::compare::{Changes, Comparison, Contest, Heat, compare_columns, contra
 use super::execution::{Progress, RunContext, RunRequest};
 use crate::error::{Error, refusal};
 use crate::folder::{Folder, Rows, WITHOUT};
-use crate::runs::variants::Halt;
+use crate::runs::variants::{Halt, Variant};
 use crate::runs::{Status, Worker, in_order};
 use folkmoot_model::metrics::{Column, Columns, waits_by_kind};
 use folkmoot_model::scenario::{NONE, Scenario};
@@ -23,8 +23,7 @@ pub fn counterfactual(scenario: &Scenario) -> Result<Option<Scenario>, Error> {
         return Ok(None);
     }
     let sets: Vec<(String, String)> = scenario.without.iter().map(|path| (path.clone(), NONE.to_owned())).collect();
-    let parsed = Scenario::parse_with(&scenario.name, &scenario.resolved, &sets);
-    parsed.map(|(other, _)| Some(other)).map_err(|problems| {
+    Variant::try_new(scenario, &sets).map(|variant| Some(variant.scenario)).map_err(|problems| {
         let why = problems.0.first().map_or("", |problem| problem.message.as_str());
         let found = format!("`{}`, without which the scenario is invalid: {why}", scenario.without.join("`, `"));
         let hint = "name a whole part, such as a stage of a route: `without = \"decisions.operational.route.review\"`";

@@ -81,10 +81,20 @@ impl Origin {
 /// Reads the plan from the folder's copies of its inputs.
 fn load_stored_plan(folder: &Path, manifest: &Manifest) -> Result<Plan, Problems> {
     if manifest.sweep.is_some() {
-        return Plan::load(&folder.join(EXPERIMENT), Instead::default());
+        let plan = Plan::load(&folder.join(EXPERIMENT), Instead::default())?;
+        let shares_defaults = manifest.value_unit.is_some() || plan.hash == manifest.scenario_hash;
+        return if shares_defaults { Ok(plan) } else { Plan::load_with_defaults_per_point(&folder.join(EXPERIMENT)) };
     }
     let scenario = Scenario::load(folder.join(SCENARIO))?;
     Ok(Plan::of(&Scenario { name: manifest.name.clone(), ..scenario }, manifest.replicates))
+}
+
+/// Returns whether the points of a stored sweep are known to report value in different units.
+pub fn has_mixed_value_units(folder: &Path, manifest: &Manifest) -> bool {
+    let is_mixed = |plan: Plan| plan.points.iter().any(|point| !point.scenario.shares_value_unit_with(&plan.points[0].scenario));
+    manifest.sweep.is_some()
+        && manifest.value_unit.is_none()
+        && Plan::load_with_defaults_per_point(&folder.join(EXPERIMENT)).is_ok_and(is_mixed)
 }
 
 /// The error for stored inputs of the current model that no longer give the recorded runs.

@@ -145,7 +145,7 @@ fn delivered_lately(world: &World) -> Vec<f64> {
     for (at, completed) in table.completed().iter().enumerate().filter(|(_, completed)| **completed != Tick::NEVER) {
         let source = &scenario.version(table.version()[at]).sources[table.source()[at].idx()];
         if matches!(source.pays, Pays::Work(_) | Pays::AtOnce) {
-            let value = table.worth()[at] * table.size()[at];
+            let value = table.worth()[at] * scenario.value.in_unit(table.size()[at]);
             delivered.iter_mut().skip(completed.0 as usize).take(window).for_each(|sum| *sum += value);
         }
     }

@@ -183,6 +183,10 @@ pub struct Manifest {
     /// Format of the folder; `None` in formats 0 and 1. [`Manifest::format`] has it for every folder.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub format_version: Option<u32>,
+    /// The unit of value of all rows, as [`Scenario::value_unit`] gives it; `None` if they have no common one, and in folders of
+    /// model version 0.3.0 and earlier.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub value_unit: Option<f64>,
 }
 
 impl Manifest {
@@ -209,6 +213,7 @@ impl Manifest {
             files: Some(Hashes::new()),
             undrawn: false,
             format_version: Some(FORMAT_VERSION),
+            value_unit: Some(scenario.value_unit()),
         }
     }
 

@@ -33,7 +33,7 @@ pub fn check_comparable(experiment: &Experiment, scenarios: &[Scenario]) -> Resu
         (
             "currency",
             |scenario| format!("`{}`", scenario.currency),
-            "amounts are not converted: compare shares and times, not sums of money",
+            "amounts are not converted: compare shares and times, not sums of money or value delivered",
         ),
     ];
     let (mut errors, mut warnings, files) = (Vec::new(), Vec::new(), &experiment.scenarios);

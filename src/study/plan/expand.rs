@@ -31,7 +31,8 @@ const MAX_REPORTED_PROBLEMS: usize = 5;
 
 impl Plan {
     /// Crosses the settings of levers with the worlds, applies the constraints and loads the scenario of each point.
-    pub(super) fn expand_points(&mut self, experiment: &Experiment) -> Result<(), Problems> {
+    /// `originals` are the experiment's scenarios without any axis; without them, each point derives its own defaults.
+    pub(super) fn expand_points(&mut self, experiment: &Experiment, originals: Option<&[Scenario]>) -> Result<(), Problems> {
         let seed_of_design = self.base.seed;
         let document = &experiment.document;
         let levers = section_design_rows(document, &experiment.levers, seed_of_design)?;
@@ -56,7 +57,7 @@ impl Plan {
         for settings in settings.chunks(POINTS_PER_BATCH) {
             // Reading takes a millisecond each, and there may be thousands.
             let one = |setting: &AxisCombination| {
-                load_point(experiment, &setting.values, seeds.at(setting.lever_index, setting.world_index))
+                load_point(experiment, originals, &setting.values, seeds.at(setting.lever_index, setting.world_index))
             };
             let read: Vec<_> = settings.par_iter().map(one).collect();
             for (setting, read) in settings.iter().zip(read) {
@@ -137,8 +138,21 @@ fn parse_constraints(experiment: &Experiment) -> Result<Vec<Constraint>, Problem
 }
 
 /// The scenario at a point under the seed of its world, and its id. Its text is let go: thousands of points have to fit into memory.
-fn load_point(experiment: &Experiment, values: &[&Value], seed: Option<u64>) -> Result<(Scenario, String), Problems> {
-    let (mut scenario, _) = experiment.scenario_at(values).load(&experiment.edits(values, seed))?;
+fn load_point(
+    experiment: &Experiment,
+    originals: Option<&[Scenario]>,
+    values: &[&Value],
+    seed: Option<u64>,
+) -> Result<(Scenario, String), Problems> {
+    let (file, edits) = (experiment.scenario_index(values), experiment.edits(values, seed));
+    let (mut scenario, _) = experiment.scenarios[file].load(&edits)?;
+    if let Some(originals) = originals {
+        let mut shared = scenario.edits_to_share_unit(&originals[0]);
+        shared.extend(scenario.edit_to_share_prices(&originals[file]));
+        if !shared.is_empty() {
+            (scenario, _) = experiment.scenarios[file].load(&[edits, shared].concat())?;
+        }
+    }
     let id = Identity::of(&std::mem::take(&mut scenario.resolved)).point;
     Ok((scenario, id))
 }

@@ -87,6 +87,13 @@ impl Plan {
         self.points.iter().filter(|point| point.scenario.too_large.is_some()).count()
     }
 
+    /// Returns the unit of value of all rows, as [`Scenario::value_unit`] gives it; `None` if the points have different currencies,
+    /// or the rows are those of another model.
+    pub fn value_unit(&self) -> Option<f64> {
+        let is_shared = self.points.iter().all(|point| point.scenario.shares_value_unit_with(&self.base));
+        (is_shared && self.model_version == MODEL_VERSION).then(|| self.base.value_unit())
+    }
+
     /// Whether points are run until a target is met.
     pub fn is_adaptive(&self) -> bool {
         matches!(self.replicates, Replicates::Until(_))

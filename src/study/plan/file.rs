@@ -159,8 +159,13 @@ impl<'t> Experiment<'t> {
 
     /// Returns the scenario of the point with these values of all axes.
     pub fn scenario_at(&self, values: &[&Value]) -> &ScenarioFile {
+        &self.scenarios[self.scenario_index(values)]
+    }
+
+    /// Returns the place in `scenarios` of [`Experiment::scenario_at`].
+    pub fn scenario_index(&self, values: &[&Value]) -> usize {
         let span = values.first().and_then(|value| value.span.as_ref());
-        self.scenarios.iter().find(|file| Some(&file.span) == span).unwrap_or(&self.scenarios[0])
+        self.scenarios.iter().position(|file| Some(&file.span) == span).unwrap_or(0)
     }
 
     /// Returns the edits of the point with these values of the axes, or without values those of every point. A world may have a

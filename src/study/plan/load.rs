@@ -16,21 +16,38 @@ use std::path::Path;
 /// What is reported where the experiment does not say: both errors, delay and power.
 pub const REPORTED: [&str; 4] = ["harm_passed_share", "good_blocked_share", "delay_median_days", "decisive_share_top"];
 
+/// Where the points of a sweep get the defaults that follow from a scenario, such as the unit of value.
+#[derive(Clone, Copy, PartialEq)]
+enum Defaults {
+    Shared,
+    PerPoint,
+}
+
 impl Plan {
-    /// Reads an experiment and checks every point of it.
+    /// Reads an experiment and checks every point of it. All points report value in the unit of the first scenario, and have the
+    /// prices of the scenario that they vary.
     ///
     /// # Errors
     /// Everything that is wrong with the experiment, its scenario or a point.
     pub fn load(path: &Path, instead: Instead) -> Result<Plan, Problems> {
+        Plan::load_with(path, instead, Defaults::Shared)
+    }
+
+    /// Reads a stored experiment as the releases up to model version 0.3.0 ran it: each point derives its own defaults.
+    pub(crate) fn load_with_defaults_per_point(path: &Path) -> Result<Plan, Problems> {
+        Plan::load_with(path, Instead::default(), Defaults::PerPoint)
+    }
+
+    fn load_with(path: &Path, instead: Instead, defaults: Defaults) -> Result<Plan, Problems> {
         let text = file::text(path)?;
         let shown = path.display().to_string();
         let experiment = Experiment::read(path, &shown, &text, instead)?;
         refuse_two_seeds(&experiment, instead)?;
         let texts = experiment.scenarios.iter().map(|file| file.text(&experiment.document));
         let texts: Vec<String> = texts.collect::<Result<_, _>>()?;
-        let (mut scenarios, warnings) = load_scenarios(&experiment)?;
+        let (scenarios, warnings) = load_scenarios(&experiment)?;
         let copies = stored_inputs::portable_copies(&text, &texts, &scenarios, &experiment);
-        let base = scenarios.swap_remove(0);
+        let base = scenarios[0].clone();
         let mut plan = Plan {
             name: experiment.name.clone(),
             question: experiment.top.question.clone(),
@@ -40,7 +57,7 @@ impl Plan {
             copies,
             ..Plan::without_points(base, experiment.top.replicates.clone())
         };
-        plan.expand_points(&experiment)?;
+        plan.expand_points(&experiment, (defaults == Defaults::Shared).then_some(&scenarios))?;
         plan.choose_columns(&experiment)?;
         plan.asked = analysis::requested_analysis(&experiment, &plan.points)?;
         plan.hash = plan.compute_hash();

@@ -10,7 +10,7 @@
 use super::{Ensemble, Run, Status, Worker};
 use crate::error::Error;
 use folkmoot_base::stats::{self, Kind, Paired};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_model::scenario::{Problems, Scenario};
 use std::ops::Range;
 use std::sync::atomic::AtomicBool;
 
@@ -41,10 +41,21 @@ pub struct Variant {
 }
 
 impl Variant {
-    /// Applies edits as `--set` does; `None` if the result is invalid. Without edits, this gives the baseline.
+    /// Applies edits as `--set` does; `None` if the result is invalid. Without edits, this gives the baseline. The variant
+    /// keeps the scenario's unit of value and its prices.
     pub fn new(scenario: &Scenario, edits: &[(String, String)]) -> Option<Variant> {
-        let (scenario, warnings) = Scenario::parse_with(&scenario.name, &scenario.resolved, edits).ok()?;
-        Some(Variant { scenario, n_warnings: warnings.len() })
+        Variant::try_new(scenario, edits).ok()
+    }
+
+    /// As [`Variant::new`], with the reasons why the result is invalid.
+    pub(crate) fn try_new(original: &Scenario, edits: &[(String, String)]) -> Result<Variant, Problems> {
+        let parse = |edits: &[(String, String)]| Scenario::parse_with(&original.name, &original.resolved, edits);
+        let (mut scenario, warnings) = parse(edits)?;
+        let shared = scenario.edits_to_share_defaults(original);
+        if !shared.is_empty() {
+            (scenario, _) = parse(&[edits, &shared].concat())?;
+        }
+        Ok(Variant { scenario, n_warnings: warnings.len() })
     }
 
     /// Whether the variant may be recommended: it must not have more warnings than the baseline.

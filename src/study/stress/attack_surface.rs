@@ -221,8 +221,8 @@ fn build_target(scenario: &Scenario, Ledger { funds, supply, .. }: Ledger, kind:
     let length = |ticks: u32| Length(u64::from(ticks).saturating_mul(scenario.clock.tick_ms));
     Target {
         funds,
-        request: prices.request.of(funds),
-        bribe: prices.bribe.of(funds),
+        request: prices.request.of(prices.base(funds)),
+        bribe: prices.bribe.of(prices.base(funds)),
         horizon: length(scenario.horizon.0),
         route: length(scenario.longest_route(kind).0),
         limits,

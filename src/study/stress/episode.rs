@@ -47,7 +47,7 @@ impl Goal {
 /// What is kept of a run. Money is in hundredths, moments are ticks.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
 pub struct Episode {
-    /// What prices are shares of.
+    /// All money.
     pub funds: u64,
     /// Money paid in.
     pub paid_in: u64,

@@ -2,6 +2,7 @@
 
 use crate::folder::{Manifest, RUNS};
 use crate::plan::Design;
+use folkmoot_model::scenario::describe_value_unit;
 use std::collections::BTreeMap;
 use std::path::Path;
 
@@ -28,6 +29,8 @@ pub struct About {
     pub changed: Vec<&'static str>,
     /// The model that produced the rows; see [`Manifest::model_label`].
     pub model_version: Option<String>,
+    /// The sentence that states the unit of value; `None` if the manifest records none.
+    pub value_unit_note: Option<String>,
 }
 
 impl About {
@@ -39,6 +42,8 @@ impl About {
         let swept = manifest.is_none_or(|manifest| manifest.sweep.is_some()).then(|| document("experiment.toml")).flatten();
         let scenario = document("scenario.toml").unwrap_or_default();
         let mut names = read_display_names(&scenario);
+        let currency = scenario.get("currency").and_then(toml::Value::as_str).unwrap_or_default();
+        let value_unit_note = manifest.and_then(|manifest| manifest.value_unit).map(|unit| describe_value_unit(currency, unit));
         let experiment = swept.unwrap_or(scenario);
         names.extend(self::read_display_names(&experiment));
         let word = |key: &str| experiment.get(key).and_then(toml::Value::as_str).unwrap_or_default().to_owned();
@@ -57,6 +62,7 @@ impl About {
             lists_levers: lists("levers"),
             changed: Vec::new(),
             model_version: manifest.map(Manifest::model_label),
+            value_unit_note,
         }
     }
 }

@@ -84,7 +84,7 @@ fn briefs_and_gates_keep_their_columns() {
     assert_columns_are_kept(&[
         (
             "brief",
-            "brief small.toml --with slow:decisions.operational.route.board.vote.period=28 --quick --trials 20 --for researchers",
+            "brief small.toml --with slow:decisions.operational.route.board.vote.period=28days --quick --trials 20 --for researchers",
         ),
         ("gate", "stress small.toml --runs 600 --replicates 20 --moves self_deal,recruit --gate limits.toml --plots none"),
     ]);

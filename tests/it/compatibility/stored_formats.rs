@@ -19,7 +19,7 @@ fn every_stored_scenario_and_attack_plan_runs() {
     let place = release(RELEASE);
     let is_scenario = |name: &String| name.ends_with(".toml") && !OTHER_TOML.iter().any(|end| name.ends_with(end));
     let names = Vec::from_iter(place.results("").into_keys().filter(is_scenario));
-    assert_eq!(names.len(), 32);
+    assert_eq!(names.len(), 33);
     for name in names {
         let scenario = Scenario::load(place.path(&name)).unwrap_or_else(|problems| panic!("{problems}"));
         let (mut simulation, mut n_events) = (Simulation::new(&scenario, 0), 0);

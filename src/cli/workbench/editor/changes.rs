@@ -106,7 +106,8 @@ pub fn compare_command(session: &Session, pair: &Pair) -> Option<String> {
     let label = if pair.path.file_stem().is_some_and(|stem| stem == "draft") { "new_draft" } else { "draft" };
     let line = Line::new("compare").words([session.name()]).sets(&shared);
     let line = line.option("--with", own.iter().map(|(path, value)| format!("{label}:{path}={value}")));
-    reproduces(&[shared, own].concat(), &draft.scenario).then_some(line.0)
+    // `compare` adds the shared defaults itself.
+    reproduces(&[shared, own, draft.shared_defaults.clone()].concat(), &draft.scenario).then_some(line.0)
 }
 
 /// Expresses differences as `--set` edits. A key is removed by setting the table around it.

@@ -55,7 +55,7 @@ pub fn frame(pair: &Pair, trials: &Trials) -> Value {
         "n": n,
         "progress": n as f64 / MAX_TRIALS as f64,
         "status": if n < MAX_TRIALS { format!("{n} of {} runs", format::count(MAX_TRIALS)) } else { format!("{} runs", format::count(n)) },
-        "method": format!("Means of {} simulated runs of {}. Not a forecast.", format::count(n), duration_words(days)),
+        "method": format!("Means of {} simulated runs of {}. Not a forecast. {}", format::count(n), duration_words(days), scenarios[0].describe_value_unit()),
         "failures": (n_failed > 0).then(|| format!("{n_failed} runs failed and are left out; `folkmoot run` reports the cause.")),
         "headline": with_alerts(pair, trials, headline(pair, trials, &findings, &wording)),
         "assumption": assumption(scenarios[1]),

@@ -17,7 +17,10 @@ use serde_json::{Value, json};
 const STOP_ROWS: [Row; 8] = [Row::Power, Row::Autonomy, Row::Value, Row::Stopped, Row::Harmful, Row::Taken, Row::Wait, Row::Long];
 
 fn vary(pair: &Pair, side: &Side, edits: &[Edit]) -> Option<Scenario> {
-    Scenario::load_text(&pair.path, &side.text, &with_seed(edits, Some(side.scenario.seed))).ok().map(|(scenario, _)| scenario)
+    let load = |edits: &[Edit]| Scenario::load_text(&pair.path, &side.text, &with_seed(edits, Some(side.scenario.seed))).ok();
+    let (scenario, _) = load(edits)?;
+    let shared = scenario.edits_to_share_defaults(&pair.sides[0].scenario);
+    if shared.is_empty() { Some(scenario) } else { load(&[edits, &shared].concat()).map(|(scenario, _)| scenario) }
 }
 
 /// Returns the difference in a criterion under other values of the assumption that it depends on most directly.

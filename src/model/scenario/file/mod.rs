@@ -217,7 +217,7 @@ with_defaults! {
         /// Loss of merit per share of the cost that is diverted. Default: 3.25, assumed.
         pub diversion_loss: NonNegative = NonNegative(3.25),
         /// Cost of work of size 1, in currency units, above 0. Default: the median cost over all streams, weighted by their
-        /// rates.
+        /// rates; in a comparison or a sweep, that of the first scenario.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub reference_cost: Option<Positive> = None,
         /// How fast trust adapts to the value of completed work, 0 to 1 per completion. Default: 5%, assumed.
@@ -226,6 +226,10 @@ with_defaults! {
         pub alarm: Positive = Positive(2.0),
         /// Standard of proof: how clear a ground for objection must be to a judge, in units of merit. Default: 0.25, assumed.
         pub proof: NonNegative = NonNegative(0.25),
+        /// Cost of the work of merit 1 that counts as a value of 1 in the results, in currency units, above 0. It changes no
+        /// run. A comparison or a sweep uses that of its first scenario. Default: `reference_cost`.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub unit: Option<Positive> = None,
     }
 
     /// Hours that governance tasks take.
@@ -243,6 +247,11 @@ impl Value {
     /// Cost of work of size 1, major units; a file without one is given one before anything reads it.
     pub fn size_one(&self) -> f64 {
         self.reference_cost.map_or(1.0, |cost| cost.0)
+    }
+
+    /// Converts a size or a value from multiples of the reference cost to the unit of the results.
+    pub fn in_unit(&self, amount: f64) -> f64 {
+        self.unit.map_or(amount, |unit| amount * (self.size_one() / unit.0))
     }
 }
 

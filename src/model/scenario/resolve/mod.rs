@@ -130,6 +130,7 @@ impl Resolver<'_, '_> {
             unmoved: None,
             demand: Demand::default(),
             too_large: None,
+            has_default_reference_cost: false,
             name: name.to_owned(),
             question: file.question.clone(),
             title: file.title.clone(),

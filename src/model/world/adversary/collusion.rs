@@ -137,7 +137,8 @@ impl World<'_> {
     /// of the loss.
     fn reservation_price(&self, party: PartyId, diverted: Money) -> f64 {
         let (prices, funds, p) = (&self.scenario.organisation.prices, self.adversary.ledger.funds, party.idx());
-        let (bribe, fee, usual_fee) = (prices.bribe.of(funds).major(), self.insider_fee(party), prices.insider.of(funds));
+        let base = self.price_base();
+        let (bribe, fee, usual_fee) = (prices.bribe.of(base).major(), self.insider_fee(party), prices.insider.of(base));
         // That some members are insiders for nothing says nothing of what the others ask.
         let middle = if fee.min(usual_fee) == Money(0) { bribe } else { bribe * fee.major() / usual_fee.major() };
         let scruples = math::exp(math::normal_quantile(self.uniform_draw(party, Purpose::Scruples, Key::NONE)));

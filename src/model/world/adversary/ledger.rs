@@ -6,7 +6,7 @@ use folkmoot_base::units::{Money, PartyId, Weight, share_of};
 /// The adversary's books.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Ledger {
-    /// What shares in prices are shares of.
+    /// All money. Prices are shares of it, unless the scenario gives `prices.funds`.
     pub funds: Money,
     /// All tokens, in the unit in which they are weighed.
     pub supply: Weight,
@@ -34,13 +34,12 @@ impl World<'_> {
 
     pub(super) fn init_attack_ledger(&mut self) {
         let scenario = self.scenario;
-        let asked = || scenario.sources.iter().map(|source| source.per_day * source.cost.median()).sum::<f64>();
         let pledged =
             scenario.groups.iter().flat_map(|group| &self.parties.pledge[group.parties()][..group.count as usize]).copied();
         let supply =
             self.parties.tokens.iter().zip(&self.parties.active).filter(|(_, is_there)| **is_there).map(|(tokens, _)| *tokens);
         let funds = match pledged.sum::<Money>() + scenario.total_income() {
-            Money(0) => Money((asked() * scenario.clock.days(scenario.horizon) * Money::MAJOR as f64) as u64),
+            Money(0) => Money((scenario.requested_money() * Money::MAJOR as f64) as u64),
             pledged => pledged,
         };
         self.adversary.ledger = Ledger { funds, supply: supply.sum(), ..Ledger::default() };
@@ -70,8 +69,8 @@ impl World<'_> {
 
     /// An insider is dismissed. The budget does not spare the adversary this loss.
     pub(in crate::world) fn charge_for_dismissal(&mut self) {
+        let price = self.scenario.organisation.prices.dismissal.map_or(Money(0), |price| price.of(self.price_base()));
         let ledger = &mut self.adversary.ledger;
-        let price = self.scenario.organisation.prices.dismissal.map_or(Money(0), |price| price.of(ledger.funds));
         ledger.spent = Money(ledger.spent.0.saturating_add(price.0));
     }
 
@@ -79,15 +78,20 @@ impl World<'_> {
         self.adversary.ledger.spent = Money(self.adversary.ledger.spent.0.saturating_sub(amount.0));
     }
 
+    /// What prices are shares of.
+    pub(super) fn price_base(&self) -> Money {
+        self.scenario.organisation.prices.base(self.adversary.ledger.funds)
+    }
+
     pub(super) fn price_of_request(&self) -> Money {
-        self.scenario.organisation.prices.request.of(self.adversary.ledger.funds)
+        self.scenario.organisation.prices.request.of(self.price_base())
     }
 
     /// What a party wants for being an insider, were it to lose nothing by that.
     pub(super) fn insider_fee(&self, party: PartyId) -> Money {
         let prices = &self.scenario.organisation.prices;
         let group = &self.scenario.groups[self.parties.group[party.idx()].idx()];
-        prices.groups.get(&group.name).unwrap_or(&prices.insider).of(self.adversary.ledger.funds)
+        prices.groups.get(&group.name).unwrap_or(&prices.insider).of(self.price_base())
     }
 
     /// What a party has pledged, and what its tokens are worth.
@@ -99,7 +103,7 @@ impl World<'_> {
     pub(super) fn token_value(&self, tokens: Weight) -> f64 {
         match self.scenario.organisation.prices.token {
             Some(each) => each.0 * Money::MAJOR as f64 * tokens.0 as f64 / self.scenario.per_token,
-            None => self.adversary.ledger.funds.0 as f64 * self.token_supply_share(tokens),
+            None => self.price_base().0 as f64 * self.token_supply_share(tokens),
         }
     }
 

@@ -133,6 +133,7 @@ fn build_manifest(request: &SweepRequest) -> Manifest {
     let identity = Identity { scenario: plan.hash.clone(), point: String::new() };
     let mut manifest = Manifest::new(&plan.base, &identity, request.how.command, plan.replicates.most());
     manifest.name = plan.name.clone();
+    manifest.value_unit = plan.value_unit();
     let points = plan.points.len() as u64;
     let runs = plan.runs(request.shard);
     manifest.sweep = Some(SweepNote { points, runs, shard: request.shard.map(Shard::word) });

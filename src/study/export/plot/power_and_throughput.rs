@@ -56,7 +56,7 @@ pub fn page(sets: &[RuleSetSummary]) -> Page<'_> {
         signs: Vec::new(),
         notes: format!(
             "Dots are means over runs; lines through them are 95 % intervals. Labels give the median wait for a decision{}. Value \
-             is the merit of completed work times its size; it compares only rule sets with the same work.{missing}",
+             is the merit of completed work times its size.{missing}",
             if is_formal { ", and the most powerful group with its share of formal power" } else { "" }
         ),
         rows: vec![panel::row((220.0 + 22.0 * points.len() as f64).min(520.0))],
