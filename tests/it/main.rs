@@ -38,6 +38,8 @@ mod edit;
 mod ending;
 mod evolution;
 mod explain;
+#[cfg(all(unix, feature = "plots"))]
+mod first_screen;
 mod folders;
 mod formal_power;
 mod fuzz;

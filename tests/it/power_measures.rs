@@ -51,7 +51,7 @@ fn assert_formal(balance: &PowerBalance, expected: [f64; 4], tolerance: f64) {
 }
 
 #[test]
-fn formal_power_is_the_shapley_index_with_a_share_for_whoever_silence_serves() {
+fn formal_power_is_the_shapley_value_among_those_who_may_propose_and_those_who_decide() {
     let review = r#"{ name = "review", optimistic = { body = "board", window = "3 days", objections = { seats = 2 } } }"#;
     let by_money = r#"{ name = "vote", vote = { body = "board", period = "3 days", weight = "contribution" } }"#;
     let wait = r#"{ name = "wait", timelock = { delay = "2 days" } }"#;
@@ -60,17 +60,16 @@ fn formal_power_is_the_shapley_index_with_a_share_for_whoever_silence_serves() {
     let cases: [(&[&str], [f64; 4]); 7] = [
         // A stage that proposers may avoid gives no power.
         (&[poll, wait], [1.0, 0.0, 0.0, 0.5]),
-        (&[VOTE], [0.0, 1.0 / 6.0, 5.0 / 6.0, 1.0 / 6.0]),
-        (&[by_money], [0.0, 1.0, 0.0, 1.0]),
-        // The proposer and five of six are needed: the proposer is pivotal in the last two of seven places.
-        (&[review], [2.0 / 7.0, 5.0 / 42.0, 25.0 / 42.0, 1.0 / 7.0]),
-        // Silence does not pass a vote, so the proposer has no share.
-        (&[VOTE, review], [0.0, 1.0 / 6.0, 5.0 / 6.0, 1.0 / 6.0]),
+        // An author is pivotal if both come after four of the six others.
+        (&[VOTE], [3.0 / 14.0, 11.0 / 84.0, 55.0 / 84.0, 11.0 / 84.0]),
+        (&[by_money], [1.0 / 3.0, 2.0 / 3.0, 0.0, 2.0 / 3.0]),
+        (&[review], [3.0 / 28.0, 25.0 / 168.0, 125.0 / 168.0, 25.0 / 168.0]),
+        (&[VOTE, review], [3.0 / 28.0, 25.0 / 168.0, 125.0 / 168.0, 25.0 / 168.0]),
         (&[wait], [1.0, 0.0, 0.0, 0.5]),
-        (&[round], [0.0, 0.625, 0.375, 0.625]),
+        (&[round], [1.0 / 3.0, 5.0 / 12.0, 0.25, 5.0 / 12.0]),
     ];
     for (stages, expected) in cases {
-        assert_formal(&balance(&scenario(stages, &[]), 1), expected, 1e-9);
+        assert_formal(&balance(&scenario(stages, &[("decisions.grants.brought_by", "['authors']")]), 1), expected, 1e-9);
     }
 }
 
@@ -171,7 +170,7 @@ fn the_commands_agree_on_the_flagship() {
     assert_commands_agree(Path::new("scenarios/partnership.toml"), false);
 }
 
-fn shipped_scenarios(path: &Path) -> Vec<PathBuf> {
+pub fn shipped_scenarios(path: &Path) -> Vec<PathBuf> {
     let Ok(folder) = std::fs::read_dir(path) else {
         let table = std::fs::read_to_string(path).ok().and_then(|text| text.parse::<toml::Table>().ok());
         return Vec::from_iter(table.filter(|table| table.contains_key("decisions")).map(|_| path.to_owned()));

@@ -2,7 +2,7 @@
 
 use super::balance_text;
 use super::rule_effect::{describe_loss, describe_rule_effect, labelled};
-use super::run_text::{caveats, describe_runs, format_interval, opening};
+use super::run_text::{caveats, describe_runs, format_interval, metric_mean, opening};
 use super::timeline_text::{render_recovery, render_timeline};
 use crate::cli::number_format::{aligned_table, in_currency, with_unit};
 use crate::cli::trace_text::wrapped;
@@ -25,6 +25,9 @@ pub fn render(report: &RunReport, scenario: &Scenario, out: &Path, again: &str) 
     let answer = opening(report, scenario) + &caveats(&report.results.findings, scenario) + &rule_effect(report, scenario);
     let notes = balance_text::render_notes(&report.power_notes, "  ");
     let mut results = section("How much gets done?", &THROUGHPUT, report, scenario);
+    if metric_mean(&report.results.findings, THROUGHPUT[0]).is_some() {
+        results += &wrapped(&message_line(&scenario.describe_value_unit()), "  ");
+    }
     if scenario.organisation.adversary.is_some() {
         let recovers = control_metrics([scenario]).contains(&NET_LOSS);
         let ids = Vec::from_iter(["drained_share"].into_iter().chain(recovers.then_some(NET_LOSS)).chain(["captured"]));

@@ -48,6 +48,7 @@ pub fn render(report: &RunReport, scenario: &Scenario, again: &str) -> String {
         };
     }
     text += &format!("\n{}{}", describe_runs(report, scenario), caveats(&finished.findings, scenario));
+    text += &wrapped(&message_line(&scenario.describe_value_unit()), "");
     let plain = finished.findings.iter().filter(|finding| finding.metric.is_plain());
     let rows = plain.map(|finding| (finding.metric.topic, metric_row(finding, finished, scenario)));
     let balance = balance_text::render_table(&report.power_balance, true, balance_text::MAX_GROUPS)
@@ -135,7 +136,7 @@ pub(super) fn caveats(findings: &[Finding], scenario: &Scenario) -> String {
     lines.into_iter().flatten().map(|line| wrapped(line, "")).collect()
 }
 
-fn metric_mean(findings: &[Finding], id: &str) -> Option<f64> {
+pub(super) fn metric_mean(findings: &[Finding], id: &str) -> Option<f64> {
     findings.iter().find(|finding| finding.metric.id == id)?.summary.as_ref().map(|summary| summary.mean)
 }
 
