@@ -13,14 +13,14 @@ pub const MAX_GROUPS: usize = 15;
 
 /// Says what the columns mean.
 pub fn legend(balance: &PowerBalance, with_reserves: bool) -> String {
-    let (power, stopped) =
-        if balance.is_about_spending { ("get a request paid", "money") } else { ("pass a proposal", "proposals") };
-    let mut text = format!("Formal power: the say that the rules give in who can {power}.");
+    let (goal, stopped) =
+        if balance.is_about_spending { ("a request paid", "money") } else { ("a proposal passed", "proposals") };
+    let mut text = format!("Formal power: share of say in getting {goal}.");
     if balance.has_indirect_power() {
         text += " Indirect power: the same if electors hold the seats that they fill, and nobody delegates.";
     }
     text += &format!(
-        " Can stop alone: the share of the {stopped} that one member can block. Decisions swung: those that would have gone \
+        " Can stop alone: share of the {stopped} that one member can block. Decisions swung: those that would have gone \
          differently without the group."
     );
     if with_reserves {

@@ -4,9 +4,9 @@ use super::balance_text;
 use super::rule_effect::{describe_loss, describe_rule_effect, labelled};
 use super::run_text::{caveats, describe_runs, format_interval, metric_mean, opening};
 use super::timeline_text::{render_recovery, render_timeline};
-use crate::cli::number_format::{aligned_table, in_currency, with_unit};
+use crate::cli::number_format::{aligned_table, value, with_unit};
 use crate::cli::trace_text::wrapped;
-use crate::metrics::{NET_LOSS, control_metrics, name};
+use crate::metrics::{NET_LOSS, Unit, control_metrics, name};
 use crate::report::RunReport;
 use crate::scenario::Scenario;
 use crate::text::message_line;
@@ -24,14 +24,16 @@ const THROUGHPUT: [&str; 4] = ["delivered_value_per_month", "decisions_per_month
 pub fn render(report: &RunReport, scenario: &Scenario, out: &Path, again: &str) -> String {
     let answer = opening(report, scenario) + &caveats(&report.results.findings, scenario) + &rule_effect(report, scenario);
     let notes = balance_text::render_notes(&report.power_notes, "  ");
-    let mut results = section("How much gets done?", &THROUGHPUT, report, scenario);
+    let mut results = section("How much gets done?", &THROUGHPUT, report);
     if metric_mean(&report.results.findings, THROUGHPUT[0]).is_some() {
         results += &wrapped(&message_line(&scenario.describe_value_unit()), "  ");
     }
     if scenario.organisation.adversary.is_some() {
         let recovers = control_metrics([scenario]).contains(&NET_LOSS);
-        let ids = Vec::from_iter(["drained_share"].into_iter().chain(recovers.then_some(NET_LOSS)).chain(["captured"]));
-        results += &section("What does the attack cost?", &ids, report, scenario);
+        // An attack that steals nothing may still take control.
+        let capture = (metric_mean(&report.results.findings, "drained_share") <= Some(0.0)).then_some("captured");
+        let ids = Vec::from_iter(["drained_share"].into_iter().chain(recovers.then_some(NET_LOSS)).chain(capture));
+        results += &section("What does the attack cost?", &ids, report);
     }
     let plots = out.join("plots");
     let (what, folder) = if plots.is_dir() { ("Plots", plots.as_path()) } else { ("Tables", out) };
@@ -73,11 +75,13 @@ fn rule_effect(report: &RunReport, scenario: &Scenario) -> String {
 }
 
 /// Renders the metrics that have a value under a heading, each with its interval.
-fn section(heading: &str, ids: &[&str], report: &RunReport, scenario: &Scenario) -> String {
+fn section(heading: &str, ids: &[&str], report: &RunReport) -> String {
     let row = |id: &&str| {
         let finding = report.results.findings.iter().find(|finding| finding.metric.id == *id)?;
         let (unit, summary) = (finding.metric.unit, finding.summary.as_ref()?);
-        let mean = in_currency(&scenario.currency, unit, &with_unit(unit, summary.mean));
+        // The names of rates say their period.
+        let is_rate = matches!(unit, Unit::PerMonth | Unit::MeritPerMonth);
+        let mean = if is_rate { value(unit, summary.mean) } else { with_unit(unit, summary.mean) };
         let n_missing = report.results.runs.ok.saturating_sub(summary.n as u64);
         let missing = if n_missing > 0 { format!("no value in {n_missing} of the runs") } else { String::new() };
         Some([format!("  {}", name(id)), mean, format_interval(unit, summary), missing])

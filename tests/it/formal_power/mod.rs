@@ -16,7 +16,7 @@ type People<'p> = (&'p str, u32, &'p str, &'p str);
 /// Returns a scenario in which the members of body `a` ask for money under the kind `spending`. `rest` is TOML with dotted keys.
 fn text(people: &[People], route: &[&str], rest: &str) -> String {
     let mut text = format!(
-        "schema = 1\nquestion = 'Who?'\nhorizon = '2 days'\nexit = {{ takes = 'nothing', lock_up = '1 year' }}\n\
+        "schema = 1\nquestion = 'Who?'\nhorizon = '7 days'\nexit = {{ takes = 'nothing', lock_up = '1 year' }}\n\
          treasury.income = {{ amount = 1_000_000, every = '1 year' }}\n{rest}\n\
          proposals.requests = {{ body = 'a', kind = 'spending', arrivals = '1 per week', size = 1000, pays = 'at_once' }}\n"
     );

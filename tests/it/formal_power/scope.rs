@@ -15,7 +15,7 @@ fn club(rest: &str, route: &str) -> String {
 fn amendment(stage: &str) -> String {
     format!(
         "decisions.charter.route = [{{ name = 'only', {stage} }}]\n\
-         changes.reform = {{ proposed = {{ body = 'b', kind = 'charter' }}, at = '1 day', set = {{ 'people.members.attention' = 2 }} }}\n"
+         changes.reform = {{ proposed = {{ body = 'b', kind = 'charter' }}, at = '1 day', set = {{ 'exit.lock_up' = '2 years' }} }}\n"
     )
 }
 
