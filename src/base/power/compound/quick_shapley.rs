@@ -30,7 +30,7 @@ pub struct QuickShapley {
 impl Compound {
     /// Counts a small game, and samples a few orders of a large one. With `needs_proposer`, nothing passes without one more player.
     pub fn quick_shapley(&self, needs_proposer: bool, stream: &mut Stream) -> QuickShapley {
-        let (mut found, _) = RequestGame::of_route(self, needs_proposer).power(stream);
+        let (mut found, _) = RequestGame::of_route(self.clone(), needs_proposer).power(stream);
         found.shares.truncate(self.parties.len());
         found.contenders.retain(|player| *player < self.parties.len());
         found

@@ -91,8 +91,10 @@ impl RequestGame {
         let (mut game, mut contributions) = (RequestGame::default(), Vec::new());
         if !rights.proposers.is_empty() {
             let open = route_for(None)?;
-            let others = (0..open.parties.len()).filter(|player| rights.proposers.binary_search(&open.parties[*player]).is_err());
-            let matters = !rights.recused.is_empty() || open.win_prob(&open.tally_players(others), PanelDraw::Fair) > 0.0;
+            let matters = !rights.recused.is_empty() || can_pass_without(&open, &rights.proposers);
+            if !matters && rights.backers.is_none() && rights.elections.is_empty() {
+                return (open.win_prob(&open.full_tally, PanelDraw::Fair) > 0.0).then(|| RequestGame::of_route(open, false));
+            }
             game.add_way(open, matters.then_some(&rights.proposers), false, &mut contributions);
         }
         for set in &rights.recused {
@@ -106,11 +108,14 @@ impl RequestGame {
     }
 
     /// Returns the game of a route, with one more player who must propose if that is wanted. That player is the last.
-    pub(super) fn of_route(route: &Compound, needs_proposer: bool) -> RequestGame {
-        let (mut game, mut contributions) = (RequestGame::default(), Vec::new());
-        game.add_way(route.clone(), needs_proposer.then_some(&[PartyId(u32::MAX)]), false, &mut contributions);
-        (game.parties, game.votes) = votes_by_party(contributions);
-        game
+    pub(super) fn of_route(mut route: Compound, needs_proposer: bool) -> RequestGame {
+        let (mut parties, mut votes) = (std::mem::take(&mut route.parties), std::mem::take(&mut route.votes));
+        let (counters, right) = (0..route.full_tally.len(), needs_proposer.then_some(route.full_tally.len()));
+        parties.extend(right.map(|_| PartyId(u32::MAX)));
+        votes.extend(right.map(|counter| TallyContribution::from_buf([(counter, ONE_HEAD)])));
+        let n_counters = counters.end + usize::from(needs_proposer);
+        let ways = vec![Way { game: route, counters, right, proposer_votes: Default::default() }];
+        RequestGame { parties, votes, n_counters, rights: Vec::from_iter(right), ways, ..RequestGame::default() }
     }
 
     fn add_way(&mut self, mut game: Compound, proposers: Option<&[PartyId]>, is_recused: bool, into: &mut Contributions) {
@@ -202,6 +207,16 @@ impl RequestGame {
         let open = self.ways.iter().filter(|way| has(way.right) && has(self.backing));
         open.fold(0.0, |best, way| if best < 1.0 { way.value(&tally).max(best) } else { best })
     }
+}
+
+/// Returns whether the players of a route have any chance without these parties, which are in order.
+fn can_pass_without(route: &Compound, parties: &[PartyId]) -> bool {
+    let mut parties = parties.iter().peekable();
+    let is_other = |player: &usize| {
+        while parties.next_if(|party| **party < route.parties[*player]).is_some() {}
+        parties.peek() != Some(&&route.parties[*player])
+    };
+    route.win_prob(&route.tally_players((0..route.parties.len()).filter(is_other)), PanelDraw::Fair) > 0.0
 }
 
 impl Way {
