@@ -41,6 +41,8 @@ impl Server {
 
     fn connect(&self, request: &str) -> TcpStream {
         let mut stream = TcpStream::connect(&self.host).expect("the server listens");
+        // A message that never comes fails the test instead of hanging it.
+        stream.set_read_timeout(Some(std::time::Duration::from_secs(300))).expect("the limit is above zero");
         // The server may answer before it has read everything.
         let _ = stream.write_all(request.as_bytes());
         stream
@@ -230,9 +232,11 @@ fn a_draft_has_the_unit_of_value_of_the_baseline_until_it_is_pinned() {
         |revision: Value| server.message("results", |frame| frame["revision"] == revision && frame["n"].as_u64() > Some(0));
     let unit = |frame: &Value| frame["method"].as_str().unwrap().split_once("1 = ").expect("the unit is stated").1.to_owned();
     let before = unit(&frame(server.editor()["revision"].clone()));
-    let notes = "\n[proposals.notes]\nbody = 'core'\nkind = 'operational'\narrivals = '30 per month'\nsize = 10\n";
+    let notes = "\n[proposals.notes]\nbody = 'core'\nkind = 'strategy'\narrivals = '30 per month'\nsize = 10\n";
     let text = server.editor()["text"].as_str().unwrap().to_owned() + notes;
-    let draft = frame(server.post("edit", &json!({ "op": "text", "text": text })).1["revision"].clone());
+    let revision = server.post("edit", &json!({ "op": "text", "text": text })).1["revision"].clone();
+    assert_eq!(server.editor()["is_valid"], true, "{}", server.editor()["problems"]);
+    let draft = frame(revision);
     let value = draft["rows"].as_array().unwrap().iter().find(|row| row["id"] == "delivered_value_per_month").unwrap();
     // In its own unit, the draft would deliver hundreds of times the value.
     assert!(unit(&draft) == before && value["difference"]["values"][1].as_f64().unwrap().abs() < 10.0, "{value}");
