@@ -165,7 +165,8 @@ pub struct Scenario {
     pub sources: Vec<Source>,
     /// Kinds of decision.
     pub kinds: Vec<Kind>,
-    /// The whole file with every default written out; reading it again gives this scenario.
+    /// The whole file with every default written out; reading it again gives this scenario, but for
+    /// `has_default_reference_cost`.
     pub resolved: String,
     /// Changes of the rules and the membership: those of the file, then the adversary's.
     pub changes: Vec<Change>,
