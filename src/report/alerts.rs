@@ -31,7 +31,9 @@ pub fn describe_money_running_out(scenarios: &[&Scenario], names: &[String], mea
     let last = range(sets.iter().map(|set| last_month(scenarios[*set])), |month| fixed(month, 0))?;
     let share = range(sets.iter().filter_map(|set| share(*set)), whole_percent)?;
     let verb = if sets.iter().any(|set| mean(*set, Row::RunsOut.id()) >= Some(0.5)) { "runs" } else { "may run" };
-    Some(capital(&format!("{}the money {verb} out in month {month} of {last} ({share} of runs).", under(&sets, names))))
+    // Theft can be the whole cause, so the month must not be quoted without that condition.
+    let attack = if sets.iter().any(|set| scenarios[*set].organisation.adversary.is_some()) { " with an attack" } else { "" };
+    Some(capital(&format!("{}the money {verb} out in month {month} of {last} ({share} of runs{attack}).", under(&sets, names))))
 }
 
 fn describe_missed_quorums(n_sets: usize, names: &[String], mean: MeanOf) -> Option<String> {

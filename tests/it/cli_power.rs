@@ -473,13 +473,14 @@ fn every_rule_of_a_scenario_is_told_as_a_game() {
 
         BALANCE OF POWER
         Means of 200 runs, seed 1.
-          group (members)  money given  formal power  decisions swung  dependence on a funder
+          group (members)  money given  formal power  decisions swung  reserves short within 180 days
           funders (3)      -            -             72 %             -
           workers (2)      -            -             99 %             -
           makers team (3)  -            -             100 %            -
         Formal power is what the rules give a group, weighted by the money that takes each route. A group
-        swings a decision that would have gone differently without it. Dependence is the share of planned
-        spending that would be unfunded if the group's largest funder left.
+        swings a decision that would have gone differently without it. Reserves short within the horizon is
+        the share of the spending planned for those days that would be unfunded if the group's largest
+        funder left.
 
         Below, members and weights are taken from the start of replicate 0, seed 1.
 

@@ -163,9 +163,11 @@ fn a_comparison_reads_in_plain_words() {
     let metrics = "harm_passed_share,delay_p90_days,captured";
     let told = printed(&["compare", PARTNERSHIP, "--with", ONE_DAY, "--replicates", "20", "--metrics", metrics]);
     expect![[r#"
-        Compared with partnership, day differs significantly in 3 chosen metrics: 90th-percentile wait, 1.93
-        days shorter (better); captured, 50.0 points higher (worse); harmful proposals passed, 1.90 points
-        higher (worse).
+        Under both rule sets the money may run out in month 22 of 24 (20 % to 30 % of runs).
+
+        Compared with partnership, day differs significantly in 3 chosen metrics: long wait, 1.93 days
+        shorter (better); captured, 50.0 points higher (worse); harmful proposals passed, 1.90 points higher
+        (worse).
 
         A  partnership: folkmoot run scenarios/partnership.toml --seed 7 --replicates 20
         B  day: folkmoot run scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicates 20
@@ -228,10 +230,10 @@ fn a_comparison_reads_in_plain_words() {
     "#]].assert_eq(&told);
 }
 
-/// Runs a comparison, and returns its first paragraph on one line and the metric ids of its table.
+/// Runs a comparison, and returns its verdict on one line and the metric ids of its table.
 fn verdict_and_rows(options: &[&str]) -> (String, Vec<String>) {
     let text = printed(&[&["compare", PARTNERSHIP, "--replicates", "20"], options].concat());
-    let verdict = text.split("\n\n").next().expect("there is a paragraph").replace('\n', " ");
+    let verdict = text.split("\n\n").find(|part| !part.starts_with("Under ")).expect("there is a verdict").replace('\n', " ");
     // Only the lines of the table have columns that are two spaces apart.
     let table = text.lines().skip_while(|line| !line.starts_with("metric ")).skip(1);
     (verdict, table.map_while(|line| Some(line.split_once("  ")?.0.to_owned())).collect())
@@ -242,10 +244,10 @@ fn the_text_starts_with_a_verdict_and_shows_ten_rows_unless_asked_for_all() {
     let board = "scenarios/board_approval.toml";
     let (verdict, rows) = verdict_and_rows(&[board]);
     assert!(verdict.starts_with("Compared with partnership, board_approval differs significantly in "), "{verdict}");
-    let wait = verdict.split("; ").find(|part| part.starts_with(&folkmoot::metrics::name("delay_median_days")));
+    let wait = verdict.split("; ").find(|part| part.starts_with("typical wait for a decision"));
     assert!(wait.is_some_and(|wait| wait.contains(" days longer (worse)")), "{verdict}");
     assert!(
-        verdict.contains(": formal power of the top member, ") && verdict.contains("; share of all money stolen, "),
+        verdict.contains(": top member’s power over spending, ") && verdict.contains("; share of all money stolen, "),
         "{verdict}"
     );
     assert!(rows.len() == 10 && rows.iter().any(|id| id == "drained_share"), "{rows:?}");

@@ -9,6 +9,9 @@ use folkmoot_base::units::{Money, Tick, Ticks, share_of};
 /// Calendar months, so that a run of two years has 24.
 const DAYS_PER_MONTH: f64 = 365.25 / 12.0;
 
+/// The least time between two looks ahead. Every weekly reporting date would cost four times as much, and tell no more.
+const PROSPECT_INTERVAL_DAYS: f64 = 28.0;
+
 /// The id of the month in which the money runs out.
 pub const MONEY_RUNS_OUT_MONTH: &str = "money_runs_out_month";
 
@@ -32,7 +35,10 @@ pub const METRICS: &[Metric] = &[
         definition: "Share of the spending planned until the end of the run that would be unfunded if the largest funder left at \
                      the worst time; 0 if there is no funder.",
         value: Value::OfRun(|r| Some(r.funding.shortfall())),
-        ..Metric::with_defaults(Topic::Power, "guides: accountability mismatches; the first day and every reporting date")
+        ..Metric::with_defaults(
+            Topic::Power,
+            "guides: accountability mismatches; the first day and a reporting date every four weeks",
+        )
     },
 ];
 
@@ -57,11 +63,13 @@ struct Prospect {
 #[derive(Clone, Debug, Default)]
 pub(super) struct FundingRecord {
     median_request: Money,
+    /// Free money that pays a median request whichever reserve is in force, so that most ticks need look no further.
+    ample: Money,
     /// The first tick of the present spell in which a median request cannot be paid.
     short_since: Option<Tick>,
     /// Whether the money that was still to come at the last reporting date would end that spell.
     expects_enough: bool,
-    /// One for each date on which the largest funder was a member.
+    /// Of dates on which the largest funder was a member.
     prospects: Vec<Prospect>,
     /// Money committed, spent or diverted per tick until the last of those dates. Its leaving would lower the later figure.
     outlay_per_tick: f64,
@@ -69,18 +77,22 @@ pub(super) struct FundingRecord {
 
 impl FundingRecord {
     pub fn new(scenario: &Scenario) -> FundingRecord {
-        FundingRecord { median_request: scenario.median_request_cost(), ..FundingRecord::default() }
+        let median_request = scenario.median_request_cost();
+        let reserve = scenario.all_versions().filter_map(|(.., rules)| rules.binding_reserve()).max().unwrap_or_default();
+        FundingRecord { median_request, ample: Money(median_request.0.saturating_add(reserve.0)), ..FundingRecord::default() }
     }
 
     /// Returns an empty record for another run, with this one's buffer.
     pub fn emptied(&mut self) -> FundingRecord {
-        FundingRecord { median_request: self.median_request, prospects: self.prospects.emptied(), ..FundingRecord::default() }
+        let FundingRecord { median_request, ample, .. } = *self;
+        FundingRecord { median_request, ample, prospects: self.prospects.emptied(), ..FundingRecord::default() }
     }
 
     /// Takes in the state after the tick `now`.
     #[inline]
     pub fn observe(&mut self, world: &World, now: Tick) {
-        let is_short = world.spendable_money() < self.median_request && world.treasury().paid_in().0 > 0;
+        let pool = world.treasury();
+        let is_short = pool.free() < self.ample && pool.paid_in().0 > 0 && world.spendable_money() < self.median_request;
         self.short_since = is_short.then(|| self.short_since.unwrap_or(now));
         if now == Tick(0) {
             self.take_stock(world);
@@ -92,13 +104,19 @@ impl FundingRecord {
         if self.short_since.is_some() {
             self.expects_enough = world.spendable_money().major() + world.expected_payments() >= self.median_request.major();
         }
+        let (pool, now, scenario) = (world.treasury(), world.now().0, world.scenario());
+        let ticks_left = f64::from(scenario.horizon.0.saturating_sub(now));
+        let is_recent =
+            |last: &Prospect| (last.ticks_left - ticks_left) * scenario.clock.days_per_tick() < PROSPECT_INTERVAL_DAYS;
+        if ticks_left > 0.0 && self.prospects.last().is_some_and(is_recent) {
+            return;
+        }
         let Some(outlook) = world.funding_outlook() else { return };
-        let (pool, now) = (world.treasury(), world.now().0);
         self.outlay_per_tick = (pool.committed() + pool.spent() + pool.diverted()).major() / f64::from(now.max(1));
         self.prospects.push(Prospect {
             with_funder: outlook.available,
             without_funder: (outlook.available - outlook.at_risk).max(0.0),
-            ticks_left: f64::from(world.scenario().horizon.0.saturating_sub(now)),
+            ticks_left,
         });
     }
 

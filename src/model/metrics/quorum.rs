@@ -37,7 +37,7 @@ impl QuorumRecord {
         QuorumRecord { by_body: vec![MeetingCounts::default(); n_bodies], sitting: None }
     }
 
-    /// Takes in an event after the warm-up.
+    /// Takes in an event of a meeting after the warm-up.
     #[inline]
     pub fn take_in(&mut self, world: &World, event: &Event) {
         match *event {

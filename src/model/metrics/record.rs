@@ -167,7 +167,6 @@ impl<'s> Record<'s> {
             self.groups.take_in(world, event, counts);
             if counts {
                 self.governing_hours += self.governance_hours(event);
-                self.quorums.take_in(world, event);
             }
         }
         self.quorums.end_tick();
@@ -269,6 +268,11 @@ impl<'s> Record<'s> {
                     }
                 }
                 self.record_purchase(world, proposal, now);
+            }
+            Event::Met(..) | Event::Adjourned(..) | Event::Tabled(..) | Event::Judged(..) | Event::AuditOrdered(_)
+                if now >= self.warm_up =>
+            {
+                self.quorums.take_in(world, event);
             }
             Event::Restarted(proposal) => self.histories[proposal.idx()].restarted = true,
             Event::Released(proposal, _) => self.record_purchase(world, proposal, now),

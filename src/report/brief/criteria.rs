@@ -40,12 +40,14 @@ pub fn note(context: &Context, row: Row) -> String {
         Row::Dependence => {
             format!("{}; the next {} days", row.note(), format::short(first.organisation.leverage.horizon.in_days()))
         }
-        Row::Value if value_base(context).is_some() => format!("{}; {} = 100", row.note(), context.name(0)),
+        Row::Value if value_base(context).is_some() => format!("useful work; {} = 100", context.name(0)),
         Row::Value => "monthly score; below 0 is harm".to_owned(),
         Row::Taken if !context.has_attack() => "spent on audits".to_owned(),
         Row::Taken if !context.controls.is_empty() => "in the attack test, after recovery, with audit costs".to_owned(),
         Row::Taken | Row::Paid => "in the attack test".to_owned(),
         Row::Wait => context.trials.kind_of_wait().map_or_else(String::new, |kind| format!("{} decisions", first.called(kind))),
+        // The page has no room for small print that the label all but says.
+        Row::Autonomy | Row::Open | Row::Stopped | Row::Left => String::new(),
         _ => row.note().to_owned(),
     }
 }
@@ -59,7 +61,7 @@ fn value_base(context: &Context) -> Option<f64> {
 pub fn describe_month(context: &Context, set: usize) -> String {
     let is_common = context.trials.typical(set, Row::RunsOut) >= Some(context.trials.matters(Row::RunsOut));
     let month = context.trials.mean_of(set, MONEY_RUNS_OUT_MONTH).filter(|_| is_common);
-    month.map_or_else(String::new, |month| format!("in month {}", format::fixed(month, 0)))
+    month.map_or_else(String::new, |month| format!("typically in month {}", format::fixed(month, 0)))
 }
 
 /// Says why a rule set that is clearly ahead of another gets no tick; `None` if it is ahead of none, or earns credit.
