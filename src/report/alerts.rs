@@ -10,8 +10,12 @@ use crate::story::words::list;
 use crate::text::capital;
 use folkmoot_base::format::{fixed, whole_percent};
 
-/// The share of runs from which it is said that the money runs out.
-const MIN_SHARE_OF_RUNS: f64 = 0.2;
+/// From this share of runs on, the money "runs out", in whichever month.
+const USUAL_SHARE: f64 = 0.5;
+
+/// From this share on it "may run out", unless it still lasts for [`LASTING_SHARE`] of the months: a grant may be meant to be spent.
+const POSSIBLE_SHARE: f64 = 0.2;
+const LASTING_SHARE: f64 = 0.9;
 
 /// Returns the mean over runs of a metric, by the index of the rule set and the metric's id.
 pub type MeanOf<'a> = &'a dyn Fn(usize, &str) -> Option<f64>;
@@ -25,15 +29,18 @@ pub fn describe_alerts(scenarios: &[&Scenario], names: &[String], mean: MeanOf) 
 /// Returns `Under A the money runs out in month 19 of 24 (88 % of runs).`; `None` if that is rare under every rule set. The month
 /// is the mean over the runs in which it does.
 pub fn describe_money_running_out(scenarios: &[&Scenario], names: &[String], mean: MeanOf) -> Option<String> {
-    let share = |set: usize| mean(set, Row::RunsOut.id()).filter(|share| *share >= MIN_SHARE_OF_RUNS);
+    let is_early =
+        |set: usize| mean(set, MONEY_RUNS_OUT_MONTH).is_some_and(|month| month <= LASTING_SHARE * last_month(scenarios[set]));
+    let least_share = |set: usize| if is_early(set) { POSSIBLE_SHARE } else { USUAL_SHARE };
+    let share = |set: usize| mean(set, Row::RunsOut.id()).filter(|share| *share >= least_share(set));
     let sets = Vec::from_iter((0..scenarios.len()).filter(|set| share(*set).is_some()));
     let month = range(sets.iter().filter_map(|set| mean(*set, MONEY_RUNS_OUT_MONTH)), |month| fixed(month, 0))?;
     let last = range(sets.iter().map(|set| last_month(scenarios[*set])), |month| fixed(month, 0))?;
-    let share = range(sets.iter().filter_map(|set| share(*set)), whole_percent)?;
-    let verb = if sets.iter().any(|set| mean(*set, Row::RunsOut.id()) >= Some(0.5)) { "runs" } else { "may run" };
+    let shares = range(sets.iter().filter_map(|set| share(*set)), whole_percent)?;
+    let verb = if sets.iter().any(|set| share(*set) >= Some(USUAL_SHARE)) { "runs" } else { "may run" };
     // Theft can be the whole cause, so the month must not be quoted without that condition.
     let attack = if sets.iter().any(|set| scenarios[*set].organisation.adversary.is_some()) { " with an attack" } else { "" };
-    Some(capital(&format!("{}the money {verb} out in month {month} of {last} ({share} of runs{attack}).", under(&sets, names))))
+    Some(capital(&format!("{}the money {verb} out in month {month} of {last} ({shares} of runs{attack}).", under(&sets, names))))
 }
 
 fn describe_missed_quorums(n_sets: usize, names: &[String], mean: MeanOf) -> Option<String> {
@@ -57,4 +64,24 @@ fn under(sets: &[usize], names: &[String]) -> String {
 fn range(values: impl Iterator<Item = f64> + Clone, format: fn(f64) -> String) -> Option<String> {
     let [least, largest] = [values.clone().reduce(f64::min)?, values.reduce(f64::max)?].map(format);
     Some(if least == largest { least } else { format!("{least} to {largest}") })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn running_out_is_told_if_it_is_usual_or_both_possible_and_early() {
+        let text = include_str!("../../scenarios/all_honest.toml");
+        let scenario = Scenario::parse("two years", text).expect("a shipped scenario");
+        for (share, month, expected) in [
+            (0.5, 24.0, Some("The money runs out in month 24 of 24 (50 % of runs).")),
+            (0.49, 22.0, None),
+            (0.2, 21.0, Some("The money may run out in month 21 of 24 (20 % of runs).")),
+            (0.19, 3.0, None),
+        ] {
+            let mean = |_, id: &str| Some(if id == MONEY_RUNS_OUT_MONTH { month } else { share });
+            assert_eq!(describe_money_running_out(&[&scenario], &[], &mean).as_deref(), expected);
+        }
+    }
 }

@@ -163,8 +163,6 @@ fn a_comparison_reads_in_plain_words() {
     let metrics = "harm_passed_share,delay_p90_days,captured";
     let told = printed(&["compare", PARTNERSHIP, "--with", ONE_DAY, "--replicates", "20", "--metrics", metrics]);
     expect![[r#"
-        Under both rule sets the money may run out in month 22 of 24 (20 % to 30 % of runs).
-
         Compared with partnership, day differs significantly in 3 chosen metrics: long wait, 1.93 days
         shorter (better); captured, 50.0 points higher (worse); harmful proposals passed, 1.90 points higher
         (worse).

@@ -87,7 +87,7 @@ fn a_grant_that_is_spent_by_the_last_day_is_no_standstill() {
 #[test]
 fn the_shortfall_is_what_the_largest_funder_can_take_along_or_withhold() {
     let exit = ("exit", r#"{ takes = "own_uncommitted" }"#);
-    let tranches = ("people.large.tranches", r#"{ count = 4, every = "60 days" }"#);
+    let tranches = ("people.large.tranches", r#"{ count = 4, every = "7 days" }"#);
     // Nearly all the money is planned for, so the shortfall is about a share of what is paid in.
     for (edits, expected) in [
         (&[exit][..], 30_500.0 / 40_500.0),
@@ -97,7 +97,7 @@ fn the_shortfall_is_what_the_largest_funder_can_take_along_or_withhold() {
         (&[exit, ("people.large.pledge", "2000000"), ("people.small.pledge", "1000000")], 0.0),
     ] {
         let ([shortfall], _) = measure(edits, ["funder_shortfall"]);
-        assert!(shortfall.is_some_and(|share| (share - expected).abs() < 0.035), "{edits:?}: {shortfall:?}, not {expected}");
+        assert!(shortfall.is_some_and(|share| (share - expected).abs() < 0.02), "{edits:?}: {shortfall:?}, not {expected}");
     }
 }
 
