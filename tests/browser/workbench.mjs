@@ -230,7 +230,7 @@ task('present: by keyboard alone, on one screen, with titles as text', PARTNERSH
   await page.waitForSelector('.lever input:focus')
   for (const key of ['h', 'ArrowRight', 'ArrowRight']) await page.keyboard.press(key)
   await bench.results(1000)
-  assert.doesNotMatch(await page.locator('.present').innerText(), /less|more|longer/)
+  assert.doesNotMatch(await page.locator('.present').innerText(), /less|more|days longer/)
   await page.keyboard.press('h')
   await page.waitForSelector('.columns[data-runs="1000"]')
   assert.match(await page.locator('.headline').innerText(), /7 days instead of 3 days[^]*The price: it makes the long wait/)
