@@ -175,17 +175,13 @@ fn a_run_leaves_a_folder_with_nothing_half_done_in_it() {
     let done = place.folkmoot(&["run", "small.toml"]);
     assert_eq!((code(&done), stderr(&done).as_str()), (0, "results: output/small\n"));
     let text = stdout(&done);
-    for part in [
-        "24 runs of 90 days, seed 7.",
-        "How much was stolen?",
-        "How often were honest proposals decided wrongly?",
-        "Who holds power?",
-        "How fast were decisions, and how much was delivered?",
-        "To reproduce: folkmoot run small.toml --seed 7 --replicates 24",
-    ] {
+    for part in
+        ["24 runs of 90 days, seed 7.", "Who holds power?", "To reproduce: folkmoot run small.toml --seed 7 --replicates 24"]
+    {
         assert!(text.contains(part), "`{part}` in\n{text}");
     }
     let mut expected = vec!["columns.csv", "runs.csv", "scenario.toml", "series.csv", "stages.csv", "summary.csv", "without.csv"];
+    expected.push("without_honest.csv");
     if cfg!(feature = "plots") {
         let pictures = [
             "plots/delay_and_errors.png",
@@ -560,9 +556,9 @@ fn a_share_of_40_is_a_wrong_request() {
         "objections = { weight = 40 }",
         &expect![[r#"
             error: expected a share between 0 and 1, found 40
-               --> small.toml:133:25
+               --> small.toml:134:25
                 |
-            133 | objections = { weight = 40 }              # assumed: one alone cannot stop the work
+            134 | objections = { weight = 40 }              # assumed: one alone cannot stop the work
                 |                         ^^
             hint: shares are fractions; 40 percent is `0.4`
         "#]],
@@ -576,9 +572,9 @@ fn a_body_that_is_not_there_is_a_wrong_request() {
         "consent = { body = \"kernel\" }",
         &expect![[r#"
             error: there is no body `kernel`
-               --> small.toml:121:20
+               --> small.toml:122:20
                 |
-            121 | consent = { body = "kernel" }
+            122 | consent = { body = "kernel" }
                 |                    ^^^^^^^^
             hint: expected `stakeholders`, `core`, `playbooks`, `research` or `gardens`
         "#]],
@@ -631,6 +627,7 @@ fn json_has_the_shape_that_the_help_promises() {
             "metrics",
             "model_version",
             "power_balance",
+            "power_notes",
             "replicates",
             "runs_failed",
             "scenario",

@@ -467,20 +467,20 @@ fn every_rule_of_a_scenario_is_told_as_a_game() {
     let place = Place::new();
     place.write("every_rule.toml", EVERY_RULE);
     place.says(&["every_rule.toml"], &expect![[r#"
-        Formal power has no value: no proposal could pass in any run.
+        Formal power has no value: no request for money could pass in any run.
         every_rule
         Who could turn what?
 
         BALANCE OF POWER
         Means of 200 runs, seed 1.
-          group (members)  money given  formal power  decisions swung  reserves short within 180 days
-          funders (3)      -            -             72 %             -
-          workers (2)      -            -             99 %             -
-          makers team (3)  -            -             100 %            -
-        Formal power is what the rules give a group, weighted by the money that takes each route. A group
-        swings a decision that would have gone differently without it. Reserves short within the horizon is
-        the share of the spending planned for those days that would be unfunded if the group's largest
-        funder left.
+          group (members)  money given  formal power  can stop alone  decisions swung  reserves short
+          funders (3)      -            -             -               72 %             -
+          workers (2)      -            -             -               99 %             -
+          makers team (3)  -            -             -               100 %            -
+        Formal power: share of say in getting a request paid. Can stop alone: share of the money that one
+        member can block. Decisions swung: those that would have gone differently without the group.
+        Reserves short within the horizon (180 days): the share of the spending planned for those days that
+        would be unfunded if the group's largest funder left.
 
         Below, members and weights are taken from the start of replicate 0, seed 1.
 
@@ -739,9 +739,10 @@ fn a_folder_holds_a_table_and_pictures() {
     assert!(table.lines().all(|line| line.split(',').count() == 24), "{table}");
     let partnership = concat!(env!("CARGO_MANIFEST_DIR"), "/scenarios/partnership.toml");
     let dearest = &place.json(&[partnership, "--out", "whole"])["whole_way"][4]["power"];
-    assert_eq!(dearest["groups"][5]["shapley_shubik"]["value"], 0.833_333_333_333);
+    // All four of the core team, and three of the six partners to dismiss any objection: 13/14.
+    assert_eq!(dearest["groups"][5]["shapley_shubik"]["value"], 0.928_571_428_571);
     let table = fs::read_to_string(place.path("whole/whole_way.csv")).expect("a table");
-    assert!(table.contains("operational,10000,,,,holders,exact,8,1,core,core 1,false,true,0.04296875,"), "{table}");
+    assert!(table.contains("operational,10000,,,,holders,exact,7,1,core,core 1,false,true,0.08203125,"), "{table}");
     let picture = place.path("power/plots/weight_and_power_operational_veto_holders.png");
     assert_eq!(picture.exists(), cfg!(feature = "plots"));
     place.refuses(

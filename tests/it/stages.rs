@@ -146,7 +146,7 @@ fn an_ending_is_told_by_what_follows_from_it() {
         ),
     ] {
         let path = fs::canonicalize(format!("scenarios/mechanisms/{name}.toml")).expect("a shipped scenario");
-        let said = stdout(&Place::new().folkmoot(&["run", &path.to_string_lossy(), "--replicates", "1"]));
+        let said = stdout(&Place::new().folkmoot(&["run", &path.to_string_lossy(), "--replicates", "1", "--all"]));
         let said = said.split_whitespace().collect::<Vec<&str>>().join(" ");
         assert!(phrases.iter().all(|phrase| said.contains(phrase)), "{said}");
     }

@@ -94,6 +94,18 @@ fn the_security_council_is_a_vote_and_a_veto() {
 }
 
 #[test]
+fn a_proposer_who_is_needed_takes_its_share_of_the_quick_index() {
+    let (control, _) = solved(&text(&[("a", vec![1; 6])], &[&veto('a', 2)]));
+    let mut stream = Dice::new(1, 0).stream(Purpose::Coalition, Key::NONE, Key::NONE, 0);
+    // With five of six, the proposer is pivotal in the last two of seven places.
+    for (needs_proposer, each) in [(false, 1.0 / 6.0), (true, 5.0 / 42.0)] {
+        let found = control.game.quick_shapley(needs_proposer, &mut stream);
+        assert!(found.is_exact && found.shares.len() == 6 && found.contenders.len() == 6);
+        found.shares.iter().for_each(|share| near(*share, each));
+    }
+}
+
+#[test]
 fn two_hundred_seats_are_counted() {
     let tokens: Vec<u64> = (0..200).map(|seat| 1 + seat % 7 + 30 * u64::from(seat < 3)).collect();
     let half = |tokens: &[u64]| u128::from(tokens.iter().sum::<u64>() / 2 + 1);

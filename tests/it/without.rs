@@ -23,7 +23,10 @@ fn a_run_states_what_compare_says_of_the_rule() {
     let done = place.folkmoot(&["run", "small.toml", "--out", "run"]);
     let text = stdout(&done);
     let answer = text.split("\n\n").nth(2).expect("a paragraph after power and throughput").replace('\n', " ");
-    assert!(answer.contains("Without `review`, ") && answer.contains(" % of all money is stolen; with it, "), "{text}");
+    assert!(
+        answer.contains("Under attack: without `review`, ") && answer.contains(" % of all money is stolen; with it, "),
+        "{text}"
+    );
     let without = format!("gone:{REVIEW}=none");
     let compared = place.folkmoot(&["compare", "small.toml", "--with", &without, "--json"]);
     let object: Value = serde_json::from_str(&stdout(&compared)).expect("one object");
@@ -103,7 +106,7 @@ fn where_nobody_attacks_there_is_no_word_of_theft() {
     let place = Place::new();
     let text = stdout(&place.folkmoot(&["run", "small.toml", "--set", "adversary=none"]));
     assert!(text.contains(" of 100 harmful honest proposals are carried out; with it, "), "{text}");
-    for word in ["How much was stolen?", "captured", "drained_share", "dishonest"] {
+    for word in ["What does the attack cost?", "stolen", "captured", "drained_share", "dishonest"] {
         assert!(!text.contains(word), "`{word}` in\n{text}");
     }
 }

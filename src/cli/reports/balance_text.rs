@@ -5,7 +5,7 @@ use crate::cli::trace_text::wrapped;
 use crate::metrics::{GroupBalance, PowerBalance};
 use crate::scenario::Scenario;
 use crate::story::plan_in_words;
-use crate::text::{capital, message_line};
+use crate::text::{capital, message_line, visible};
 use folkmoot_base::format::whole_percent;
 
 /// The most groups in a table.
@@ -34,7 +34,7 @@ pub fn legend(balance: &PowerBalance, with_reserves: bool) -> String {
 
 /// Renders the notes on what formal power leaves out, as one paragraph.
 pub fn render_notes(notes: &[String], margin: &str) -> String {
-    if notes.is_empty() { String::new() } else { wrapped(&message_line(&notes.join(" ")), margin) }
+    if notes.is_empty() { String::new() } else { wrapped(&visible(&notes.join(" ")), margin) }
 }
 
 /// Renders the sentence on who holds most formal power.

@@ -6,8 +6,8 @@
 //! let scenario = Scenario::parse("partnership", PRESETS[0].text)?;
 //! let procedures = control::procedures(&scenario);
 //! let dearest = procedures.iter().find(|it| it.stages.len() == 3).expect("core, review and vote");
-//! // All four of the core team, and four of the six partners.
-//! assert_eq!(dearest.control.as_ref().map(|control| control.carry.smallest.len()), Ok(8));
+//! // All four of the core team, and three of the six partners to dismiss any objection.
+//! assert_eq!(dearest.control.as_ref().map(|control| control.carry.smallest.len()), Ok(7));
 //! # Ok::<(), folkmoot_model::scenario::Problems>(())
 //! ```
 

@@ -245,7 +245,10 @@ impl PowerBalance {
         let indirect = self.groups.iter().rev().filter_map(|other| Some((other, other.indirect_power?)));
         let indirect = indirect.max_by(|one, other| one.1.total_cmp(&other.1)).filter(|_| self.has_indirect_power());
         if let Some((other, share)) = indirect {
-            text += &format!("; indirectly, the {} hold{} {}", other.name, s(other), whole_percent(share));
+            text += &match other.group == group.group {
+                true => format!(" ({} indirectly)", whole_percent(share)),
+                false => format!("; indirectly, the {} hold{} {}", other.name, s(other), whole_percent(share)),
+            };
         }
         let is_top = |(group, share): (&GroupBalance, f64)| group.members <= 1 && share + MIN_SHOWN_DIFFERENCE > top;
         if !is_top((group, share)) && !indirect.is_some_and(is_top) {

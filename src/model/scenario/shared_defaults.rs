@@ -71,8 +71,8 @@ impl Scenario {
         }
         let pledged = self.groups.iter().map(|group| {
             let (mean, _) = group.pledge.moments();
-            let pledge = |seat: usize| group.members.get(seat).and_then(|member| member.pledge).unwrap_or(mean).max(0.0);
-            (0..group.count as usize).map(pledge).sum::<f64>()
+            let listed = group.members.iter().take(group.count as usize).map(|member| member.pledge.unwrap_or(mean).max(0.0));
+            (group.count as usize - listed.len()) as f64 * mean.max(0.0) + listed.sum::<f64>()
         });
         let money = pledged.sum::<f64>() + self.total_income().major();
         if money > 0.0 { money } else { self.requested_money() }

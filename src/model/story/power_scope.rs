@@ -5,7 +5,7 @@ use crate::control::flows::asks_for_money;
 use crate::control::scope::{Holder, Scope};
 use crate::scenario::Scenario;
 use folkmoot_base::format::whole_percent;
-use folkmoot_base::text::{capital, counted, is_plural};
+use folkmoot_base::text::{capital, counted, is_plural, name};
 use folkmoot_base::units::KindId;
 
 /// Further holders of other kinds of decision are only counted.
@@ -35,7 +35,7 @@ pub fn power_notes(scenario: &Scenario) -> Vec<String> {
 fn describe_kinds(scenario: &Scenario, scope: &Scope) -> Option<String> {
     let mut by_holder: Vec<(String, Vec<String>)> = Vec::new();
     for (kind, holder) in &scope.other_kinds {
-        let (who, kind) = (holds(holder), scenario.called(&scenario.kinds[kind.idx()].name));
+        let (who, kind) = (holds(holder), name(&scenario.called(&scenario.kinds[kind.idx()].name)));
         match by_holder.iter_mut().find(|(known, _)| *known == who) {
             Some((_, kinds)) => kinds.push(kind),
             None => by_holder.push((who, vec![kind])),
@@ -51,11 +51,11 @@ fn describe_kinds(scenario: &Scenario, scope: &Scope) -> Option<String> {
 fn describe_amendments(scenario: &Scenario, scope: &Scope) -> String {
     let clause = |(kind, holder): &(KindId, Option<Holder>)| {
         let who = holder.as_ref().map_or_else(|| "nobody can decide yet".to_owned(), holds);
-        let kind = scenario.called(&scenario.kinds[kind.idx()].name);
+        let kind = name(&scenario.called(&scenario.kinds[kind.idx()].name));
         if scope.amendments.len() > 1 { format!("{who} ({kind})") } else { who }
     };
     match scope.amendments[..] {
-        [] => "The scenario has no vote on changing the rules.".to_owned(),
+        [] => "No decision in these runs changes the rules.".to_owned(),
         _ => format!("In changing the rules, {}.", list(&Vec::from_iter(scope.amendments.iter().map(clause)))),
     }
 }
@@ -63,5 +63,5 @@ fn describe_amendments(scenario: &Scenario, scope: &Scope) -> String {
 fn holds(holder: &Holder) -> String {
     let s = if is_plural(&holder.name) { "" } else { "s" };
     let most = if holder.share > 0.5 { "" } else { " most, with" };
-    format!("the {} hold{s}{most} {}", holder.name, whole_percent(holder.share))
+    format!("the {} hold{s}{most} {}", name(&holder.name), whole_percent(holder.share))
 }
