@@ -274,6 +274,8 @@ mod tests {
                 change: evil(),
                 timeline: vec![TimelineRow { change: evil(), cells: vec![(evil(), evil()); n] }],
                 power: Some(Power {
+                    vetoes: String::new(),
+                    scope: String::new(),
                     finding: evil(),
                     columns: vec![evil()],
                     sets: vec![vec![(evil(), vec![Some(0.5), None])]; n],

@@ -123,7 +123,7 @@ mod tests {
     #[test]
     fn each_name_belongs_to_a_sweep_or_to_runs_of_one_scenario() {
         let [runs, sweep] = [false, true].map(|of_sweep| result_files(of_sweep).collect::<Vec<&str>>());
-        assert!(RESULT_FILES.iter().all(|name| runs.contains(name) || sweep.contains(&name.as_str())));
+        assert!(RESULT_FILES.iter().all(|name| runs.contains(&name.as_str()) || sweep.contains(&name.as_str())));
         for (name, of) in [("runs.csv", [true, true]), ("experiment.toml", [false, true]), ("plots/money.svg", [true, false])] {
             assert_eq!([runs.contains(&name), sweep.contains(&name)], of, "{name}");
         }
