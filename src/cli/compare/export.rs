@@ -8,6 +8,7 @@ use crate::export::{Chart, Effect, Picture, RuleSetSummary};
 use crate::folder::{csv_table, stems};
 use crate::report::CompareReport;
 use crate::story::outcome_word;
+use crate::story::plan_in_words;
 
 const CONTRASTS: &str = "contrasts.csv";
 const CHANGES_FILE: &str = "changes.csv";
@@ -33,7 +34,9 @@ fn rule_set_plots<'t>(report: &CompareReport, command: &'t str) -> Vec<(&'static
     let variants = report.variants.iter().zip(&report.comparison.summaries);
     let sets = variants.map(|(variant, metrics)| RuleSetSummary::new(&variant.title(), &variant.scenario, metrics.clone()));
     let (first, unit) = (&report.variants[0].scenario, report.describe_value_unit());
-    let note = format!("Runs of each rule set: {}, seed {}. {unit}", report.replicates, first.seed);
+    let attack = report.variants.iter().find_map(|variant| plan_in_words(&variant.scenario));
+    let attack = attack.map_or_else(String::new, |(who, _)| format!("With an attack by {who}. "));
+    let note = format!("{attack}Runs of each rule set: {}, seed {}. {unit}", report.replicates, first.seed);
     Picture::of_rule_sets(&sets.collect::<Vec<RuleSetSummary>>(), &note, command)
 }
 

@@ -12,7 +12,8 @@ use folkmoot_base::format;
 const GROSS_LOSS: &str = "drained_share";
 
 /// The metrics of power and throughput that come first, before the money lost.
-const LEADING: [&str; 4] = ["formal_power_top", "delivered_value_per_month", "delay_median_days", "funder_shortfall"];
+const LEADING: [&str; 5] =
+    ["formal_power_top", "delivered_value_per_month", "delay_median_days", "delay_p90_days", "funder_shortfall"];
 
 /// Rows of the table without `--all`.
 const MAX_ROWS: usize = 10;
@@ -51,7 +52,8 @@ fn describe_verdict(report: &CompareReport, pair: &Pair) -> String {
     let significant = ranked_differences(pair).into_iter().filter(|contrast| is_significant(contrast));
     let (mut main, others): (Vec<_>, Vec<_>) = significant.partition(|contrast| is_verdict_metric(report, contrast));
     main.sort_by_key(|contrast| {
-        (contrast.no_credit.is_some(), lead_rank(report, contrast), report.metric(contrast).better.more().is_none())
+        let is_minor = contrast.no_credit.is_some() || is_too_small_to_count(report, contrast);
+        (is_minor, lead_rank(report, contrast), report.metric(contrast).better.more().is_none())
     });
     if main.is_empty() {
         let runs = count(report.replicates as usize, "run", "runs");
@@ -70,6 +72,12 @@ fn describe_verdict(report: &CompareReport, pair: &Pair) -> String {
     };
     let loss = if pair.contrasts.iter().any(is_unchanged_loss) { " The money lost does not differ significantly." } else { "" };
     format!("Compared with {a}, {b} differs significantly in {number}{lead}: {}.{loss}", stated.join("; "))
+}
+
+/// Whether a difference in power or in a wait is below the threshold from which a brief counts it.
+fn is_too_small_to_count(report: &CompareReport, contrast: &Contrast) -> bool {
+    let row = [Row::Power, Row::Wait, Row::Long].into_iter().find(|row| row.id() == report.metric(contrast).id);
+    row.zip(contrast.paired).is_some_and(|(row, paired)| paired.difference.abs() < row.threshold(0.0))
 }
 
 /// Returns the rows of the short table: power, throughput and the money lost, the other significant headline metrics, then the largest other differences.
@@ -110,6 +118,7 @@ pub fn is_verdict_metric(report: &CompareReport, contrast: &Contrast) -> bool {
     let is_superseded = metric.id == GROSS_LOSS && controls.contains(&NET_LOSS);
     report.has_chosen_metrics
         || controls.contains(&metric.id.as_str())
+        || LEADING.contains(&metric.id.as_str())
         || metric.is_plain() && metric.is_headline && !is_superseded
 }
 

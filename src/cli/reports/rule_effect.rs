@@ -117,13 +117,16 @@ pub fn describe_rule_effect(rules: &[String], differences: &[(String, Paired)], 
     sentences.extend(harm.map(|(_, what, paired)| describe_shares((&rule, it), what, &paired)));
     let mut insignificant =
         Vec::from_iter(value.filter(|value| !is_significant(value)).map(|_| "the value delivered".to_owned()));
+    let mut is_first = true;
     for ((called, factor, [less, more]), paired) in &besides {
         match significance(paired) {
             Significance::Significant => {
                 let sentence = if paired.difference < 0.0 { less } else { more };
                 let size = format_effect_size(factor * paired.difference.abs());
                 let told = sentence.replace('#', &size);
-                sentences.push(if size == "1" { told.replace("1 days", "1 day") } else { told });
+                let told = if size == "1" { told.replace("1 days", "1 day") } else { told };
+                // Otherwise it could be read as what happens without the rule.
+                sentences.push(if std::mem::take(&mut is_first) { continued(&format!("With {rule},"), &told) } else { told });
             }
             // Of what never happens there is nothing to say.
             Significance::Identical if paired.a.abs() <= 0.0 => {}
@@ -148,8 +151,13 @@ pub fn describe_loss(rules: &[String], differences: &[(String, Paired)], control
 
 /// Renders sentences as a paragraph that begins with the condition under which they hold.
 pub fn labelled(condition: &str, sentences: &str) -> String {
-    let (first, rest) = sentences.split_at_checked(1).unwrap_or_default();
-    wrapped(&format!("{condition}: {}{rest}", first.to_lowercase()), "")
+    wrapped(&continued(&format!("{condition}:"), sentences), "")
+}
+
+/// Puts words before a sentence, which loses its capital.
+fn continued(start: &str, sentence: &str) -> String {
+    let (first, rest) = sentence.split_at_checked(1).unwrap_or_default();
+    format!("{start} {}{rest}", first.to_lowercase())
 }
 
 /// Returns the names of the rules, and their pronoun.

@@ -55,6 +55,10 @@ pub(super) fn weighted<'f>(world: &World, flows: impl Iterator<Item = &'f Flow> 
 }
 
 impl Flow {
+    pub(super) fn pays(&self) -> bool {
+        self.sizes[0] > 0.0
+    }
+
     pub(super) fn is_fed(&self) -> bool {
         self.sizes[1] > 0.0
     }

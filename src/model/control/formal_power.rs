@@ -5,7 +5,7 @@
 
 use super::flows::{Flow, weighted};
 use super::proposal_case::ProposalCase;
-use super::request::{Request, Seen};
+use super::request::{Representation, Request};
 use crate::world::World;
 use folkmoot_base::dice::{Dice, Key, Purpose};
 use folkmoot_base::units::{BodyId, KindId, PartyId};
@@ -82,9 +82,9 @@ pub(crate) fn measure(world: &World, flows: &[Flow]) -> Option<FormalPower> {
 /// Returns power in office, followed by indirect power if elections or delegation can make a difference.
 pub(super) fn both_games(world: &World, flows: &[Flow]) -> Option<Vec<MemberPower>> {
     let routes = distinct_routes(world, &weighted(world, flows.iter()));
-    let in_office = MemberPower::of(world, &routes, Seen::InOffice)?;
+    let in_office = MemberPower::of(world, &routes, Representation::InOffice)?;
     let differs = routes.iter().any(|(case, _)| Request::has_representatives(case));
-    let indirect = differs.then(|| MemberPower::of(world, &routes, Seen::Indirectly)).flatten();
+    let indirect = differs.then(|| MemberPower::of(world, &routes, Representation::Indirect)).flatten();
     Some([in_office].into_iter().chain(indirect).collect())
 }
 
@@ -106,13 +106,13 @@ pub(super) fn distinct_routes<'w>(world: &'w World<'w>, flows: &[(&Flow, f64)]) 
 
 impl MemberPower {
     /// Returns the weighted mean over the routes on which something can pass; `None` if there is none.
-    pub fn of(world: &World, routes: &[(ProposalCase, f64)], seen: Seen) -> Option<MemberPower> {
+    pub fn of(world: &World, routes: &[(ProposalCase, f64)], representation: Representation) -> Option<MemberPower> {
         let nothing = vec![0.0; world.parties().active().len()];
         let mut power =
             MemberPower { shares: nothing.clone(), vetoes: nothing, top_share: 0.0, is_exact: true, is_approximate: false };
         let (mut total, mut contenders) = (0.0, Vec::<PartyId>::new());
         for (case, weight) in routes {
-            let Some((game, is_approximate)) = Request::new(case, seen).game() else { continue };
+            let Some((game, is_approximate)) = Request::new(case, representation).game() else { continue };
             // Equal games get equal samples.
             let start = u64::from(world.now().0) << 32;
             let dice = Dice::new(world.scenario().seed, world.replicate());

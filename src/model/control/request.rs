@@ -14,11 +14,11 @@ const MAX_RECUSED_SETS: usize = 32;
 
 /// Which of the two games is played.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Seen {
+pub(super) enum Representation {
     /// Holders of seats and delegates play.
     InOffice,
     /// Electors play, and every holder has its own votes.
-    Indirectly,
+    Indirect,
 }
 
 /// What tells a proposer from others in one stage.
@@ -37,15 +37,16 @@ enum Role {
 /// A request in one of the two games.
 pub(super) struct Request<'c> {
     case: &'c ProposalCase<'c>,
-    seen: Seen,
     stand_ins: StandIns,
+    /// Whether members leave their votes to their delegates.
+    delegates: bool,
 }
 
 impl<'c> Request<'c> {
-    pub fn new(case: &'c ProposalCase<'c>, seen: Seen) -> Request<'c> {
+    pub fn new(case: &'c ProposalCase<'c>, representation: Representation) -> Request<'c> {
         let mut stand_ins = StandIns::default();
-        bodies(case).filter(|_| seen == Seen::Indirectly).for_each(|body| stand_ins.add(case.world, body));
-        Request { case, seen, stand_ins }
+        bodies(case).filter(|_| representation == Representation::Indirect).for_each(|body| stand_ins.add(case.world, body));
+        Request { case, stand_ins, delegates: representation == Representation::InOffice }
     }
 
     /// Returns whether the two games of a case can differ.
@@ -55,7 +56,13 @@ impl<'c> Request<'c> {
     }
 
     /// Returns the game, and whether it is approximate; `None` if nobody can get the request paid.
-    pub fn game(&self) -> Option<(RequestGame, bool)> {
+    pub fn game(self) -> Option<(RequestGame, bool)> {
+        // Where so much weight is lost in delegation that nothing can pass, members have to vote themselves.
+        let may_lose_weight = self.delegates && stages(self.case).any(|(_, stage)| stage.mechanism.delegation().is_some());
+        self.build().or_else(|| Some((may_lose_weight.then(|| Request { delegates: false, ..self }.build())??.0, true)))
+    }
+
+    fn build(&self) -> Option<(RequestGame, bool)> {
         let (case, parties) = (self.case, self.case.world.parties());
         let admission = &case.scenario.kinds[case.source().kind.idx()].admission;
         let members = || (0..parties.active().len()).filter(|p| parties.active()[*p]).map(PartyId::at);
@@ -93,7 +100,7 @@ impl<'c> Request<'c> {
         judges.iter_mut().for_each(|judges| judges.retain(|party| Some(*party) != proposer));
         seats.retain(|(party, _)| !stage.recuses_proposer || Some(*party) != proposer);
         let seating = case.seating(id, seats.len());
-        let rule = stage.mechanism.delegation().filter(|_| self.seen == Seen::InOffice && seating == Seating::Own);
+        let rule = stage.mechanism.delegation().filter(|_| self.delegates && seating == Seating::Own);
         let mut participants = Participants { judges, ..Assembly { seats, seating }.into() };
         if let Some(rule) = rule {
             delegate_votes(&mut participants, rule, case.world.delegates(case.source().kind));

@@ -4,10 +4,11 @@
 use super::flows::{Flow, flows, weighted};
 use super::formal_power::{MemberPower, both_games, distinct_routes};
 use super::proposal_case::ProposalCase;
-use super::request::Seen;
+use super::request::Representation;
 use crate::engine::Simulation;
 use crate::scenario::Scenario;
 use crate::world::World;
+use folkmoot_base::text::name;
 use folkmoot_base::units::{BodyId, KindId, SourceId};
 
 /// Two distributions of power differ if more than this share would have to change hands.
@@ -25,8 +26,8 @@ pub(crate) struct Holder {
 #[derive(Default)]
 pub(crate) struct Scope {
     pub is_approximate: bool,
-    /// The kinds in which power lies differently, most frequent first.
-    pub other_kinds: Vec<(KindId, Holder)>,
+    /// What the kinds are called in which power lies differently, most frequent first.
+    pub other_kinds: Vec<(String, Holder)>,
     /// The kinds under which the rules can be changed; `None` for one that nobody can pass yet.
     pub amendments: Vec<(KindId, Option<Holder>)>,
     /// Whether power lies differently in any of those.
@@ -46,13 +47,17 @@ impl Scope {
             counted.iter().filter(|(flow, _)| kind.is_none_or(|kind| flow.kind == kind)).map(|(_, weight)| weight).sum()
         };
         let mut kinds = Vec::from_iter((0..scenario.kinds.len()).map(KindId::at));
-        kinds.retain(|kind| 2.0 * weight(Some(*kind)) <= weight(None));
         let rate = |kind: KindId| scenario.sources.iter().filter(|it| it.kind == kind).map(|it| it.per_day).sum::<f64>();
         kinds.sort_by(|one, other| rate(*other).total_cmp(&rate(*one)));
         for kind in kinds {
-            let own = weighted(world, flows.iter().filter(|flow| flow.kind == kind && flow.is_fed()));
-            let power = MemberPower::of(world, &distinct_routes(world, &own), Seen::InOffice);
-            scope.other_kinds.extend(power.filter(|it| differ(world, it, &games[0])).map(|it| (kind, holder(world, &it))));
+            // The kind that carries most weight is what the figure describes, except for those of its proposals that pay nothing.
+            let is_main = 2.0 * weight(Some(kind)) > weight(None);
+            let is_left_out = |flow: &Flow| !is_main || !flow.pays() && flows.iter().any(Flow::pays);
+            let own = weighted(world, flows.iter().filter(|flow| flow.kind == kind && flow.is_fed() && is_left_out(flow)));
+            let called = name(&scenario.called(&scenario.kinds[kind.idx()].name));
+            let called = if is_main { format!("unpaid {called}") } else { called };
+            let power = MemberPower::of(world, &distinct_routes(world, &own), Representation::InOffice);
+            scope.other_kinds.extend(power.filter(|it| differ(world, it, &games[0])).map(|it| (called, holder(world, &it))));
         }
         let mut motions = Vec::from_iter((0..scenario.sources.len()).map(SourceId::at));
         motions.retain(|source| scenario.change_moved_by(*source).is_some());
@@ -60,7 +65,7 @@ impl Scope {
         motions.dedup_by_key(|source| scenario.sources[source.idx()].kind);
         let cases = Vec::from_iter(motions.into_iter().map(|source| ProposalCase::of_motion(world, source)));
         for case in &cases {
-            let power = MemberPower::of(world, &[(*case, 1.0)], Seen::InOffice);
+            let power = MemberPower::of(world, &[(*case, 1.0)], Representation::InOffice);
             scope.amendments_differ |= power.as_ref().is_some_and(|power| differ(world, power, &games[0]));
             scope.amendments.push((case.source().kind, power.map(|power| holder(world, &power))));
         }

@@ -53,7 +53,8 @@ impl StandIns {
         let group = |party: PartyId| parties.group()[party.idx()];
         let is_elected = |party: PartyId| !body.ex_officio.contains(&group(party));
         // Nobody is seated without a vote.
-        let n_filled = rule.seats.min(rule.votes_each().saturating_mul(electors.len() as u32)) as usize;
+        let n_classes = rule.staggered.unwrap_or(1).max(1) as usize;
+        let n_filled = (rule.votes_each() as usize).saturating_mul(electors.len() * n_classes).min(rule.seats as usize);
         let n_vacant = n_filled.saturating_sub(places.iter().filter(|place| is_elected(place.member)).count());
         let may_stand = |party: &PartyId| {
             let is_seated = places.iter().any(|place| place.member == *party);
@@ -68,7 +69,11 @@ impl StandIns {
             place.player = PartyId::at(first + seats.len());
             seats.push(place.player);
         }
-        self.elections.push(ElectedSeats { rule, electors, seats });
+        // Staggered seats are filled a class at a time, so one vote each protects a minority only within a class.
+        for class in 0..n_classes {
+            let seats = seats.iter().copied().skip(class).step_by(n_classes).collect();
+            self.elections.push(ElectedSeats { rule, electors: electors.clone(), seats });
+        }
         places
     }
 }

@@ -15,6 +15,9 @@ const DEFAULTS: Metric = Metric { unit: Unit::Share, better: Better::Down, ..Met
 /// The starts of the ids that come from the games of formal power.
 const FORMAL_POWER: [&str; 3] = ["formal_power_", "indirect_power_", "veto_share_"];
 
+/// A single member within this of the top share is the top member in nearly every run.
+const TOP_TOLERANCE: f64 = 0.02;
+
 /// Smaller differences between formal and indirect power disappear in whole percentages.
 const MIN_SHOWN_DIFFERENCE: f64 = 0.005;
 
@@ -250,7 +253,7 @@ impl PowerBalance {
                 false => format!("; indirectly, the {} hold{} {}", other.name, s(other), whole_percent(share)),
             };
         }
-        let is_top = |(group, share): (&GroupBalance, f64)| group.members <= 1 && share + MIN_SHOWN_DIFFERENCE > top;
+        let is_top = |(group, share): (&GroupBalance, f64)| group.members <= 1 && share + TOP_TOLERANCE > top;
         if !is_top((group, share)) && !indirect.is_some_and(is_top) {
             text += &format!("; the most powerful member holds {}", whole_percent(top));
         }

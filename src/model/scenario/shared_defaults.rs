@@ -39,6 +39,7 @@ impl Scenario {
     ///
     /// A reference cost left at its default becomes that of `first`. One that the scenario gives stays in force, and only the
     /// results are converted.
+    #[doc(hidden)]
     pub fn edits_to_share_unit(&self, first: &Scenario) -> Vec<Edit> {
         if !self.shares_currency_with(first) {
             return Vec::new();
@@ -52,6 +53,7 @@ impl Scenario {
 
     /// Returns the edit that makes the adversary of this variant pay the prices of the `original` that it was made from; `None` if
     /// it does, if there is no adversary, or if the variant gives `prices.funds`.
+    #[doc(hidden)]
     pub fn edit_to_share_prices(&self, original: &Scenario) -> Option<Edit> {
         let follows_own_money = self.organisation.adversary.is_some() && self.organisation.prices.funds.is_none();
         let [own, shared] = [self, original].map(Scenario::expected_price_base);
@@ -60,6 +62,7 @@ impl Scenario {
     }
 
     /// Returns the edits that give this variant both the unit of value and the prices of the `original` that it was made from.
+    #[doc(hidden)]
     pub fn edits_to_share_defaults(&self, original: &Scenario) -> Vec<Edit> {
         self.edits_to_share_unit(original).into_iter().chain(self.edit_to_share_prices(original)).collect()
     }

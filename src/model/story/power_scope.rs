@@ -19,7 +19,7 @@ pub fn power_notes(scenario: &Scenario) -> Vec<String> {
     if !scope.other_kinds.is_empty() || scope.amendments_differ {
         let subject = if pays { "Formal power is about spending." } else { "Nothing is paid, so formal power counts proposals." };
         notes.push(subject.to_owned());
-        notes.extend(describe_kinds(scenario, &scope));
+        notes.extend(describe_kinds(&scope));
         notes.push(describe_amendments(scenario, &scope));
     }
     if let Some([to_amend, to_spend]) = scope.shortcut.filter(|_| pays) {
@@ -32,10 +32,10 @@ pub fn power_notes(scenario: &Scenario) -> Vec<String> {
     notes
 }
 
-fn describe_kinds(scenario: &Scenario, scope: &Scope) -> Option<String> {
+fn describe_kinds(scope: &Scope) -> Option<String> {
     let mut by_holder: Vec<(String, Vec<String>)> = Vec::new();
     for (kind, holder) in &scope.other_kinds {
-        let (who, kind) = (holds(holder), name(&scenario.called(&scenario.kinds[kind.idx()].name)));
+        let (who, kind) = (holds(holder), kind.clone());
         match by_holder.iter_mut().find(|(known, _)| *known == who) {
             Some((_, kinds)) => kinds.push(kind),
             None => by_holder.push((who, vec![kind])),

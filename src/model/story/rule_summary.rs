@@ -1,18 +1,18 @@
 //! Summarises how most of the money is decided, for somebody who votes on a rule set.
 
 use super::words::{count, counted, length, list, weight};
-use crate::scenario::{Meetings, Scenario, Source};
+use crate::scenario::{Meetings, Pays, Scenario, Source};
 use folkmoot_base::format;
 use folkmoot_base::rules::route::{Decider, Next, Stage};
 use folkmoot_base::rules::weight::Basis;
 use folkmoot_base::rules::{Article, Asks};
 use folkmoot_base::text::{capital, is_plural, part};
-use folkmoot_base::units::{BodyId, Money};
+use folkmoot_base::units::{BodyId, Money, SourceId};
 
 /// A sentence for each stage that a request may pass through, in order, stages that only an escalation opens left out; then
 /// one for each control on the money.
 pub fn rules(scenario: &Scenario) -> Vec<String> {
-    let Some(source) = scenario.dearest_source() else { return Vec::new() };
+    let Some(source) = main_source(scenario) else { return Vec::new() };
     let source = &scenario.sources[source.idx()];
     let route = &scenario.kinds[source.kind.idx()].route;
     let who = |stage: &Stage| match stage.decider {
@@ -30,9 +30,20 @@ pub fn rules(scenario: &Scenario) -> Vec<String> {
     in_order.iter().enumerate().map(told).chain(super::control_summary::controls(scenario, source)).collect()
 }
 
+/// Returns the source that asks for most money to be paid; if none pays, the one with the largest sizes.
+fn main_source(scenario: &Scenario) -> Option<SourceId> {
+    let money = |id: &SourceId| scenario.sources[id.idx()].per_day * scenario.sources[id.idx()].cost.moments().0;
+    let paying =
+        (0..scenario.sources.len()).rev().map(SourceId::at).filter(|id| scenario.sources[id.idx()].pays != Pays::Nothing);
+    paying
+        .filter(|id| money(id) > 0.0)
+        .max_by(|one, other| money(one).total_cmp(&money(other)))
+        .or_else(|| scenario.dearest_source())
+}
+
 /// Who may bring such requests, how many and how soon, in one sentence; `None` where anybody may at any time.
 pub fn admission(scenario: &Scenario) -> Option<String> {
-    let rule = &scenario.kinds[scenario.sources[scenario.dearest_source()?.idx()].kind.idx()].admission;
+    let rule = &scenario.kinds[scenario.sources[main_source(scenario)?.idx()].kind.idx()].admission;
     let bodies: Vec<String> = rule.brought_by.iter().map(|body| scenario.called(&scenario.bodies[body.idx()].name)).collect();
     let parts = [
         (!bodies.is_empty()).then(|| format!("only {} may ask", list(&bodies))),

@@ -73,7 +73,13 @@ pub fn headline(context: &Context) -> (String, String) {
             let more = gains.split_off(gains.len().min(MAX_TITLE_GAINS));
             let also = (!more.is_empty()).then(|| format!("It also {}.", list(&more)));
             let vacancies = control_costs::describe_vacancies(context).filter(|_| row == Row::Failed);
-            let sentences = [also, vacancies, describe_drawbacks(context), control_costs::describe_drawbacks(context)];
+            let sentences = [
+                also,
+                describe_shared_gains(context),
+                vacancies,
+                describe_drawbacks(context),
+                control_costs::describe_drawbacks(context),
+            ];
             // Among three or more, the first rule set can be eliminated by one that is eliminated in turn.
             let title = match gains.is_empty() {
                 true => format!("Choose {a}, although it has no clear gain over {b}"),
@@ -84,6 +90,18 @@ pub fn headline(context: &Context) -> (String, String) {
     };
     sentences.extend(power::describe_majority_group(context).into_iter().chain(power::describe_veto(context)));
     (Vec::from_iter(context.alerts().into_iter().chain([title])).join(" "), sentences.join(" "))
+}
+
+/// Names another rule set that brings at least half of each gain in the title, so that the title credits no rule wrongly.
+fn describe_shared_gains(context: &Context) -> Option<String> {
+    let Context { trials, best, reference, .. } = *context;
+    let rows = title_rows(context);
+    let gain = |set: usize, row: Row| trials.clearly_worse(row, [reference, set]);
+    let brings_half = |set: usize, row: Row| gain(set, row).zip(gain(best, row)).is_some_and(|(own, all)| 2.0 * own >= all);
+    let mut others = context.sets().filter(|set| ![best, reference].contains(set) && !rows.is_empty());
+    let other = others.find(|set| rows.iter().all(|row| brings_half(*set, *row)))?;
+    let gains = Vec::from_iter(rows.iter().map(|row| describe_difference(context, *row, [other, reference])));
+    Some(format!("Much of this comes with {} too, which {}.", context.name(other), gains.join(" and ")))
 }
 
 /// Says where the recommendation loses. If it loses nowhere by enough to count, a smaller significant lag is named as such.

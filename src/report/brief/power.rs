@@ -6,16 +6,26 @@ use crate::export::brief::Power;
 use crate::metrics::{GroupBalance, PowerBalance};
 use crate::report::number_format::distinct;
 use crate::report::power::indirect_leader;
+use crate::scenario::Scenario;
 use crate::story::power_notes;
-use crate::story::words::{count, list};
+use crate::story::words::{count, joined, list};
 use crate::text::{capital, is_plural};
 use folkmoot_base::format::{self, whole_percent};
 
 /// The most rows of the chart. If there are more groups, the last row holds the rest.
 const MAX_CHART_ROWS: usize = 7;
 
-/// The chart shows this many of [`PowerBalance::LABELS`]; the shortfall is a row of the table.
-const N_COLUMNS: usize = 3;
+/// A column of the chart: its label, a group's share, and whether the shares of groups can be added.
+type ChartColumn = (&'static str, fn(&GroupBalance) -> Option<f64>, bool);
+
+/// The shortfall is a row of the table.
+const COLUMNS: [ChartColumn; 4] = [
+    (PowerBalance::LABELS[0], |group| group.money_given, true),
+    (PowerBalance::LABELS[1], |group| group.formal_power, true),
+    (INDIRECT, |group| group.indirect_power, true),
+    (PowerBalance::LABELS[2], |group| group.decisions_swung, false),
+];
+const INDIRECT: &str = "indirect power";
 
 /// Vetoes over less of the money are not mentioned, and no more groups are named.
 const MIN_VETO_SHARE: f64 = 0.2;
@@ -23,13 +33,15 @@ const MAX_VETO_GROUPS: usize = 2;
 
 /// Builds the chart of money given, formal power and decisions swung. Every rule set has the same rows in the same order.
 pub fn power_chart(context: &Context) -> Power {
+    let has_indirect = context.balances.iter().any(PowerBalance::has_indirect_power);
+    let columns = Vec::from_iter(COLUMNS.into_iter().filter(|(label, ..)| has_indirect || *label != INDIRECT));
     let all = || context.balances.iter().flat_map(|balance| &balance.groups);
     let largest = |name: &str, column: usize| {
-        all().filter(|group| group.name == name).filter_map(|group| group.shares()[column]).fold(0.0, f64::max)
+        all().filter(|group| group.name == name).filter_map(|group| columns[column].1(group)).fold(0.0, f64::max)
     };
     let mut names = distinct(all().map(|group| group.name.as_str()));
-    names.retain(|name| (0..N_COLUMNS).any(|column| largest(name, column) > 0.0));
-    let weight = |name: &str| (0..N_COLUMNS).map(|column| largest(name, column)).sum::<f64>();
+    names.retain(|name| (0..columns.len()).any(|column| largest(name, column) > 0.0));
+    let weight = |name: &str| (0..columns.len()).map(|column| largest(name, column)).sum::<f64>();
     names.sort_by(|one, other| weight(other).total_cmp(&weight(one)));
     // Groups that give no money are merged first, but never the most powerful one.
     let is_strongest = |name: &str| context.balances.iter().filter_map(PowerBalance::strongest).any(|group| group.name == name);
@@ -46,19 +58,25 @@ pub fn power_chart(context: &Context) -> Power {
     };
     let rows = |balance: &PowerBalance| {
         let find = |name: &str| balance.groups.iter().find(|group| group.name == name);
-        let share = |name: &str, column: usize| find(name)?.shares()[column];
-        let named = names.iter().map(|name| (label(name), (0..N_COLUMNS).map(|column| share(name, column)).collect()));
+        let share = |name: &str, column: usize| columns[column].1(find(name)?);
+        let named = names.iter().map(|name| (label(name), (0..columns.len()).map(|column| share(name, column)).collect()));
         let sum = |column: usize| rest.iter().filter_map(|name| share(name, column)).reduce(|sum, share| sum + share);
-        // Several groups can swing the same decision, so those shares have no sum.
-        let others = (capital(&format!("{} other {kind}", count(rest.len() as u32))), vec![sum(0), sum(1), None]);
+        let sums = (0..columns.len()).map(|column| sum(column).filter(|_| columns[column].2));
+        let others = (capital(&format!("{} other {kind}", count(rest.len() as u32))), sums.collect());
         named.chain((!rest.is_empty()).then_some(others)).collect()
     };
     Power {
         finding: context.balances[context.best].headline(),
-        columns: PowerBalance::LABELS[..N_COLUMNS].iter().map(|label| (*label).to_owned()).collect(),
+        columns: columns.iter().map(|(label, ..)| (*label).to_owned()).collect(),
         sets: context.balances.iter().map(rows).collect(),
-        note: "Decisions swung would go differently without the group. When others stay away, even a small vote can swing one."
-            .to_owned(),
+        note: format!(
+            "{}Decisions swung would go differently without the group. When others stay away, even a small vote can swing one.",
+            if has_indirect {
+                "Indirect power counts electors in place of those whom they elect, and no delegation. "
+            } else {
+                ""
+            }
+        ),
         vetoes: describe_veto_shares(context),
         scope: describe_scope(context),
     }
@@ -123,17 +141,28 @@ pub fn describe_majority_group(context: &Context) -> Option<String> {
     (2 * group.members < n_members).then(|| format!("Its {} {holds}.", group.name))
 }
 
-/// Warns if a member can stop most of the spending alone under the recommendation.
+/// Says who can stop most of the spending alone under the recommendation, and who no longer can.
 pub fn describe_veto(context: &Context) -> Option<String> {
     let set = context.recommended()?;
-    let scenario = &context.scenarios[set];
-    let holders: Vec<(usize, u32)> = veto_holders(scenario).into_iter().enumerate().filter(|(_, n)| *n > 0).collect();
-    let who = match holders[..] {
-        [] => return None,
-        [(group, _)] if scenario.groups[group].count == 1 => format!("the {}", scenario.people(group)),
-        [(group, n)] if n == scenario.groups[group].count => format!("any one of the {}", scenario.people(group)),
-        [(group, 1)] => format!("one of the {}", scenario.people(group)),
-        _ => format!("any one of {} members", count(holders.iter().map(|(_, n)| n).sum())),
+    let [own, before] = [set, context.reference].map(|set| name_veto_holders(&context.scenarios[set]));
+    let lost = Vec::from_iter(before.iter().filter(|who| context.reference == 0 && !own.contains(who)).cloned());
+    let lost = (1..=MAX_VETO_GROUPS)
+        .contains(&lost.len())
+        .then(|| format!("{} can no longer stop most spending.", capital(&list(&lost))));
+    let under = if own.iter().all(|who| before.contains(who)) { "both".to_owned() } else { context.name(set) };
+    let who =
+        if own.len() > MAX_VETO_GROUPS { format!("members of {} groups", count(own.len() as u32)) } else { joined(&own, "or") };
+    let kept = (!own.is_empty()).then(|| format!("Under {under}, {who} can stop most spending."));
+    lost.into_iter().chain(kept).reduce(|lost, kept| format!("{lost} {kept}"))
+}
+
+/// Names, group by group, those who can each stop more than half of the money.
+fn name_veto_holders(scenario: &Scenario) -> Vec<String> {
+    let name = |(group, n): (usize, u32)| match (n, scenario.groups[group].count) {
+        (_, 1) => format!("the {}", scenario.people(group)),
+        (n, all) if n == all => format!("any one of the {}", scenario.people(group)),
+        (1, _) => format!("one of the {}", scenario.people(group)),
+        (n, _) => format!("any of {} among the {}", count(n), scenario.people(group)),
     };
-    Some(format!("Under {}, {who} can stop most spending.", context.name(set)))
+    veto_holders(scenario).into_iter().enumerate().filter(|(_, n)| *n > 0).map(name).collect()
 }

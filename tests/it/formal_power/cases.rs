@@ -90,6 +90,8 @@ fn delegates_hold_the_votes_that_reach_them() {
         ("{ cap = '30%' }", "", [0.0, 0.0, 1.0], [0.0, 0.0, 1.0]),
         // The fund alone has more than half of the votes cast, but not of all.
         ("{ cap = '30%' }", ", quorum = { for = '51%' }", [0.0, 0.5, 0.5], [0.0, 1.0, 1.0]),
+        // Only 70 votes would be left, so the holders have to vote themselves.
+        ("{ cap = '30%' }", ", quorum = { participation = '80%' }", indirect, [0.0; 3]),
     ] {
         let vote = format!("vote = {{ body = 'a', period = '2 days', weight = 'tokens', delegation = {delegation}{quorum} }}");
         assert_power(people, &[&vote], "", [formal, indirect, vetoes], formal.into_iter().fold(0.0, f64::max));
@@ -129,6 +131,14 @@ fn with_one_vote_each_the_largest_elector_wins_only_one_seat() {
     let rest = "bodies.a.elected = { by = 'b', seats = 3, term = '1 year', weight = 'contribution' }";
     let balance = balance(&text(&people, &["vote = { body = 'a', period = '2 days' }"], rest));
     assert_near(&figures(&balance)[3..6], &[0.0, 1.0 / 3.0, 2.0 / 3.0], "");
+}
+
+#[test]
+fn a_majority_holder_wins_every_seat_that_is_filled_by_itself() {
+    let people = [("trustees", 5, "a", ""), ("funder", 1, "b", "pledge = 700"), ("partners", 2, "b", "pledge = 100")];
+    let rest = "bodies.a.elected = { by = 'b', seats = 3, term = '3 years', staggered = 3, weight = 'contribution' }";
+    let balance = balance(&text(&people, &["vote = { body = 'a', period = '2 days' }"], rest));
+    assert_near(&figures(&balance)[3..6], &[0.0, 1.0, 0.0], "");
 }
 
 #[test]

@@ -43,6 +43,33 @@ fn an_assembly_with_a_treasurer_does_not_read_as_ruled_by_it() {
 }
 
 #[test]
+fn unpaid_decisions_are_named_even_if_they_share_their_kind_with_payments() {
+    let rest = "proposals.motions = { body = 'b', kind = 'spending', arrivals = '1 per day', size = 5000 }";
+    let route =
+        ["when.cost_at_most = 2000, executive.body = 'a'", "when.cost_above = 2000, vote = { body = 'b', period = '1 day' }"];
+    let notes = power_notes(&parse(&text(&[("treasurer", 1, "ab", ""), ("members", 8, "b", "")], &route, rest)));
+    assert_eq!(notes[1], "In unpaid spending decisions, the members hold 89 %.");
+}
+
+#[test]
+fn a_board_that_one_funder_fills_earns_no_credit_for_power() {
+    let place = Place::new();
+    let people = [("trustees", 3, "a", ""), ("funder", 1, "b", "pledge = 700"), ("partners", 3, "b", "pledge = 100")];
+    let elected = "bodies.a.elected = { by = 'b', seats = 3, term = '1 year', ballot = 'block', weight = 'contribution' }";
+    for (name, stage, rest) in [
+        ("direct", "vote = { body = 'b', period = '1 day', weight = 'contribution' }", ""),
+        ("board", "council = { body = 'a', approvals = 2 }", elected),
+    ] {
+        std::fs::write(place.path(&format!("{name}.toml")), text(&people, &[stage], rest)).expect("it can be written");
+    }
+    let done = place.folkmoot(&["brief", "direct.toml", "board.toml", "--quick", "--trials", "40", "--json"]);
+    let brief: serde_json::Value = serde_json::from_slice(&done.stdout).unwrap_or_else(|_| panic!("{}", stderr(&done)));
+    let title = brief["page"]["finding"].as_str().expect("a title");
+    assert!(!title.contains("evenly") && !title.contains("teams"), "{title}");
+    assert_eq!(brief["page"]["power"]["columns"][2], "indirect power");
+}
+
+#[test]
 fn kinds_with_the_same_holders_need_no_note() {
     assert_eq!(power_notes(&parse(&club(MOTIONS, "vote = { body = 'b', period = '1 day' }"))), [""; 0]);
 }

@@ -43,6 +43,7 @@ impl Priority {
     }
 
     /// Returns the criteria that are reported under it, but are not among those that it applies.
+    #[doc(hidden)]
     pub fn further_rows(self) -> &'static [Row] {
         match self {
             Priority::Power => &[Row::Blockers, Row::Dependence],

@@ -125,12 +125,14 @@ impl Trials {
     }
 
     /// Returns whether the meetings of a rule set hardly ever reach their quorum.
+    #[doc(hidden)]
     pub fn lacks_quorum(&self, set: usize) -> bool {
         hardly_ever_has_quorum(self.typical(set, Row::Quorum))
     }
 
     /// Returns whether pages may speak of a criterion. [`Row::Blockers`] and [`Row::Dependence`] are easily misread, and are in
     /// tables and JSON only. [`Row::Quorum`] matters only where it puts a rule set out.
+    #[doc(hidden)]
     pub fn is_for_pages(&self, row: Row) -> bool {
         match row {
             Row::Blockers | Row::Dependence => false,
@@ -140,6 +142,7 @@ impl Trials {
     }
 
     /// Returns the value delivered under a rule set, if that of every other can be stated as a percentage of it.
+    #[doc(hidden)]
     pub fn value_base(&self, base: usize) -> Option<f64> {
         let mut pairs = (0..self.sets()).filter(|set| *set != base).filter_map(|set| self.apart(Row::Value, [base, set]));
         self.typical(base, Row::Value).filter(|value| *value > 0.0 && pairs.all(|paired| paired.percentage_base().is_some()))

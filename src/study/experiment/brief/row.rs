@@ -83,7 +83,8 @@ impl Row {
 
     /// Returns the largest difference that is too small to count. `scale` is the largest mean of the money paid in for
     /// [`Row::Taken`], and of the value delivered for [`Row::Value`]; other criteria ignore it.
-    pub(crate) fn threshold(self, scale: f64) -> f64 {
+    #[doc(hidden)]
+    pub fn threshold(self, scale: f64) -> f64 {
         match self {
             Row::Taken => 0.01 * scale,
             Row::Value => 0.05 * scale,

@@ -45,9 +45,6 @@ pub(super) enum PowerDetail {
 /// The metric of the money that was paid in.
 const PAID_IN_METRIC: &str = "money_paid_in";
 
-/// The metric that stands in for [`Row::Autonomy`] where no cell proposes anything.
-const LOCAL_METRIC: &str = "local_share";
-
 /// The metrics of recovery and of what controls cost, which every trial measures besides the rows.
 const CONTROL_METRICS: [&str; 5] =
     ["money_recovered", "control_cost", "dismissed_honest", "suspended_days_honest", "delivery_delay_median_days"];
@@ -90,11 +87,8 @@ impl<'a> TrialRunner<'a> {
     ) -> Result<Trials, Halt> {
         let scenarios = Vec::from_iter(scenarios);
         let decisive_ids: Vec<Vec<String>> = scenarios.iter().copied().map(decisive_metric_ids).collect();
-        let common = EVERY_ROW
-            .map(Row::metric_id)
-            .into_iter()
-            .chain([PAID_IN_METRIC, LOCAL_METRIC, MONEY_RUNS_OUT_MONTH])
-            .chain(CONTROL_METRICS);
+        let common =
+            EVERY_ROW.map(Row::metric_id).into_iter().chain([PAID_IN_METRIC, MONEY_RUNS_OUT_MONTH]).chain(CONTROL_METRICS);
         let mut metrics: Vec<String> = common.chain(self.wait.as_ref().map(|(_, id)| id.as_str())).map(str::to_owned).collect();
         if power == PowerDetail::ByGroup {
             let changes = scenarios.iter().flat_map(|scenario| &scenario.changes);
@@ -287,12 +281,9 @@ fn decisive_metric_ids(scenario: &Scenario) -> Vec<String> {
 fn convert_to_rows(sample: &mut Sample, wait: Option<&(String, String)>) {
     let wait_index = wait.map_or(Row::Wait as usize, |(_, id)| sample.index(id));
     let [recovered, audit_fees] = ["money_recovered", "control_cost"].map(|id| sample.index(id));
-    let autonomy =
-        if sample.values(Row::Autonomy.metric_id()).is_empty() { sample.index(LOCAL_METRIC) } else { Row::Autonomy as usize };
     for (_, values) in &mut sample.runs {
         let adjustment = values[audit_fees].unwrap_or(0.0) - values[recovered].unwrap_or(0.0);
         values[Row::Taken as usize] = values[Row::Taken as usize].map(|stolen| stolen + adjustment);
-        values[Row::Autonomy as usize] = values[autonomy];
         values[Row::Wait as usize] = values[wait_index];
         values[Row::Failed as usize] = values[Row::Failed as usize].map(|survived| 1.0 - survived);
     }

@@ -171,6 +171,10 @@ fn comparison_title(sets: &[RuleSetSummary], measures: &[Measure]) -> String {
         Some((measure.largest(set)?.1, format!("{name} ({share}) under \u{2018}{}\u{2019}", set.name)))
     };
     let mut tops: Vec<(f64, String)> = sets.iter().filter_map(top).collect();
+    let name = |set: Option<&RuleSetSummary>| Some(leader(set?, measure)?.name);
+    if let ([(_, first), _, .., (_, last)], true) = (&tops[..], has_formal && name(sets.first()) != name(sets.last())) {
+        return format!("{} moves from {first} to {last}", capital(measure.label));
+    }
     tops.sort_by(|a, b| a.0.total_cmp(&b.0));
     match tops.as_slice() {
         [(_, one), (_, other)] if has_formal => format!("Formal power is greatest for {one}, and for {other}"),

@@ -77,13 +77,17 @@ pub fn page(sets: &[RuleSetSummary]) -> Page<'_> {
     }
 }
 
-/// Names the best rule set on each axis, and says so if its interval overlaps that of another.
+/// The lead in the top member's share from which a brief counts it.
+const MIN_POWER_LEAD: f64 = 0.05;
+
+/// Names the best rule set on each axis, and says so if its interval overlaps that of another, or its lead in power is too small to count.
 fn title(points: &[Point]) -> String {
     let best = |axis: usize, sign: f64| {
         let (at, best) =
             points.iter().enumerate().max_by(|a, b| (sign * a.1.at[axis][1]).total_cmp(&(sign * b.1.at[axis][1])))?;
         let [low, _, high] = best.at[axis];
-        let overlaps = |other: &Point| other.at[axis][0] <= high + 1e-9 && low <= other.at[axis][2] + 1e-9;
+        let margin = if axis == 1 { MIN_POWER_LEAD } else { 1e-9 };
+        let overlaps = |other: &Point| other.at[axis][0] <= high + margin && low <= other.at[axis][2] + margin;
         let is_clear = points.iter().enumerate().all(|(idx, other)| idx == at || !overlaps(other));
         is_clear.then(|| format!("\u{2018}{}\u{2019}", best.set.name))
     };
