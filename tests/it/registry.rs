@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::fs;
 
 /// The columns, in order.
-pub const METRICS: [&str; 78] = [
+pub const METRICS: [&str; 86] = [
     "decisions_per_month",
     "delivered_value_per_month",
     "delay_median_days",
@@ -87,10 +87,18 @@ pub const METRICS: [&str; 78] = [
     "dismissed",
     "dismissed_honest",
     "suspended_days_honest",
+    "formal_power_top",
+    "swung_share_top",
+    "funder_dependence",
+    "funders_left_share",
+    "team_autonomy_share",
+    "money_runs_out_month",
+    "funder_shortfall",
+    "missed_quorum_share",
 ];
 
 /// The families, in the order of their columns.
-pub const FAMILIES: [&str; 10] = [
+pub const FAMILIES: [&str; 15] = [
     "satisfaction_<group>",
     "weight_share_<group>",
     "dependency_<group>",
@@ -101,6 +109,11 @@ pub const FAMILIES: [&str; 10] = [
     "exits_<group>",
     "delay_median_days_<kind>",
     "decisions_<kind>",
+    "money_share_<group>",
+    "formal_power_<group>",
+    "swung_share_<group>",
+    "indirect_power_<group>",
+    "veto_share_<group>",
 ];
 
 /// The events, in order.
