@@ -163,9 +163,9 @@ fn a_comparison_reads_in_plain_words() {
     let metrics = "harm_passed_share,delay_p90_days,captured";
     let told = printed(&["compare", PARTNERSHIP, "--with", ONE_DAY, "--replicates", "20", "--metrics", metrics]);
     expect![[r#"
-        Compared with partnership, day differs significantly in 3 chosen metrics: long wait, 1.93 days
-        shorter (better); captured, 50.0 points higher (worse); harmful proposals passed, 1.90 points higher
-        (worse).
+        Compared with partnership, day differs significantly in 3 chosen metrics: captured, 50.0 points
+        higher (worse); harmful proposals passed, 1.90 points higher (worse); long wait, 1.93 days shorter
+        (better).
 
         A  partnership: folkmoot run scenarios/partnership.toml --seed 7 --replicates 20
         B  day: folkmoot run scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicates 20

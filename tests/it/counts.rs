@@ -136,7 +136,7 @@ fn the_wait_is_reported_for_the_kind_that_the_rule_belongs_to() {
     fs::write(place.path("two.toml"), format!("without = \"decisions.grants.route.pause\"\n{}", board(rule, other)))
         .expect("it can be written");
     let summary = stdout(&place.folkmoot(&["run", "two.toml", "--replicates", "8"])).replace('\n', " ");
-    assert!(summary.contains("A decision on `grants` takes 2 days longer."), "{summary}");
+    assert!(summary.contains("With `pause`, a decision on `grants` takes 2 days longer."), "{summary}");
     let sets = [board(rule, other), board("timelock = { delay = \"9 days\" }", other)].map(|text| parse(&text));
     let trials = Trials::run(&sets, 0..4, 1, &AtomicBool::new(false)).expect("there is memory").expect("nobody stops it");
     assert_eq!(

@@ -261,7 +261,7 @@ mod tests {
                     (days, &[3.0, 3.1, 3.2], &[3.4, 3.5, 3.61]),
                     (good, &[0.01, 0.02, 0.03], &[0.04, 0.051, 0.06]),
                 ],
-                "Without `review`, 8 % of all money is stolen; with it, 1 %. A decision \
+                "Without `review`, 8 % of all money is stolen; with it, 1 %. With `review`, a decision \
                  takes 0.4 days longer. Per 100 good proposals, 3 more are stopped.",
             ),
             (
@@ -281,13 +281,13 @@ mod tests {
                     (days, &[5.0, 6.0, 7.0], &[3.0, 4.1, 5.0]),
                     (good, &[0.2, 0.21, 0.22], &[0.1, 0.12, 0.11]),
                 ],
-                "Without `review`, 11 % of all money is stolen; with it, 22 %. A decision takes 2 days less. \
+                "Without `review`, 11 % of all money is stolen; with it, 22 %. With `review`, a decision takes 2 days less. \
                  Per 100 good proposals, 10 fewer are stopped.",
             ),
             // With controls, the loss is net of recovery and their costs follow.
             (
                 &[(money, &[0.2; 6], &[0.2; 6]), (NET_LOSS, &[0.2; 6], &[0.1; 6]), ("control_cost", &[0.0; 6], &[6000.0; 6])],
-                "Without `review`, 20 % of all money is stolen and not recovered; with it, 10 %. Audits cost €6 000 more.",
+                "Without `review`, 20 % of all money is stolen and not recovered; with it, 10 %. With `review`, audits cost €6 000 more.",
             ),
             // A difference that whole numbers hide.
             (
@@ -317,7 +317,7 @@ mod tests {
             (
                 &[(theft, &[0.5], &[0.25]), (days, &[3.0], &[4.0])],
                 "One run is too few for a conclusion. Without `review`, 50 of 100 dishonest proposals are paid; with it, 25. \
-                 A decision takes 1 day longer.",
+                 With `review`, a decision takes 1 day longer.",
             ),
             (&[], "No run measures the effect of `review`."),
         ];
