@@ -85,8 +85,8 @@ impl Funding {
 pub(crate) struct Evidence<'a> {
     /// Whether the first of two rule sets is worse on a criterion by enough to count, for whatever reason.
     pub is_behind: &'a dyn Fn(Row, [usize; 2]) -> bool,
-    /// A rule set's mean of `missed_quorum_share`.
-    pub missed_quorums: &'a dyn Fn(usize) -> Option<f64>,
+    /// A rule set's mean of a criterion.
+    pub mean: &'a dyn Fn(usize, Row) -> Option<f64>,
     pub fundings: &'a [Funding],
 }
 
@@ -98,7 +98,7 @@ impl Evidence<'_> {
     /// criterion resembles.
     pub fn no_credit(&self, row: Option<Row>, [leader, rival]: [usize; 2]) -> Option<NoCredit> {
         use Row::*;
-        if hardly_ever_has_quorum((self.missed_quorums)(leader)) {
+        if hardly_ever_has_quorum((self.mean)(leader, Quorum)) {
             return Some(NoCredit::MissesQuorum);
         }
         let lags = |row: Row| (self.is_behind)(row, [leader, rival]);
@@ -120,8 +120,13 @@ impl Evidence<'_> {
         }
         let [own, other] = [leader, rival].map(|set| self.fundings.get(set));
         let has_same_funders = || own.map(|it| (&it.pledges, &it.terms)) == other.map(|it| (&it.pledges, &it.terms));
+        let mostly_runs_out = |set: usize| (self.mean)(set, RunsOut) > Some(0.5);
         let is_helped_by_doing_less = match row {
             Dependence | Shortfall => return has_same_funders().then_some(NoCredit::SpendsLess),
+            // The same money runs out under both, and buys no more for being spent later.
+            Failed if own == other && mostly_runs_out(leader) && mostly_runs_out(rival) && !leads(Value) => {
+                return Some(NoCredit::SpendsLess);
+            }
             // It rejects more of everything. One that tells good from bad better keeps its credit.
             Harmful => lags(Stopped),
             // With the same money and the same requests, its money lasts because its rules hold work back.
@@ -192,7 +197,7 @@ mod tests {
         ] {
             let evidence = Evidence {
                 is_behind: &|row, [of, _]| [lags, rival_lags][of].contains(&row),
-                missed_quorums: &|_| None,
+                mean: &|_, _| None,
                 fundings: &[funding(0), funding(u32::from(!is_same))],
             };
             assert_eq!(evidence.no_credit(Some(row), [0, 1]), expected, "{row:?}, behind on {lags:?}");
@@ -200,8 +205,22 @@ mod tests {
     }
 
     #[test]
+    fn spending_the_same_money_later_is_no_fewer_standstills_unless_it_buys_more() {
+        for (runs_out, delivers_more, expected) in
+            [(0.9, false, Some(NoCredit::SpendsLess)), (0.9, true, None), (0.5, false, None)]
+        {
+            let evidence = Evidence {
+                is_behind: &|row, [of, _]| delivers_more && row == Row::Value && of == 1,
+                mean: &|_, row| (row == Row::RunsOut).then_some(runs_out),
+                fundings: &[],
+            };
+            assert_eq!(evidence.no_credit(Some(Row::Failed), [0, 1]), expected);
+        }
+    }
+
+    #[test]
     fn nothing_earns_credit_once_more_than_three_meetings_in_four_miss_their_quorum() {
-        let evidence = Evidence { is_behind: &|_, _| false, missed_quorums: &|set| Some([0.75, 0.76][set]), fundings: &[] };
+        let evidence = Evidence { is_behind: &|_, _| false, mean: &|set, _| Some([0.75, 0.76][set]), fundings: &[] };
         for row in [Some(Row::Power), Some(Row::Value), None] {
             assert_eq!([[0, 1], [1, 0]].map(|pair| evidence.no_credit(row, pair)), [None, Some(NoCredit::MissesQuorum)]);
         }

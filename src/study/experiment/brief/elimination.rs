@@ -44,8 +44,8 @@ pub(super) fn eliminate(
     let is_behind = |row: Row, [of, than]: [usize; 2]| {
         cost(row, of).zip(cost(row, than)).is_some_and(|(own, other)| own > other && counts(row, [of, than], own - other))
     };
-    let missed_quorums = |set: usize| values[set][Row::Quorum as usize];
-    let evidence = Evidence { is_behind: &is_behind, missed_quorums: &missed_quorums, fundings };
+    let mean = |set: usize, row: Row| values[set][row as usize];
+    let evidence = Evidence { is_behind: &is_behind, mean: &mean, fundings };
     let preconditions = [Row::Quorum, Row::Failed, Row::Value].map(|row| (row, true));
     for (row, is_precondition) in preconditions.into_iter().chain(priorities.rows().map(|row| (row, false))) {
         let mut ranked: Vec<(usize, f64)> = shortlist.sets.iter().filter_map(|set| Some((*set, cost(row, *set)?))).collect();

@@ -120,8 +120,8 @@ impl Trials {
 
     /// Returns why a lead of the first rule set over the second would earn no credit; `None` if it would.
     pub fn no_credit(&self, row: Row, pair: [usize; 2]) -> Option<NoCredit> {
-        let (is_behind, missed_quorums) = (|row, pair| self.is_behind(row, pair), |set| self.typical(set, Row::Quorum));
-        Evidence { is_behind: &is_behind, missed_quorums: &missed_quorums, fundings: self.fundings() }.no_credit(Some(row), pair)
+        let (is_behind, mean) = (|row, pair| self.is_behind(row, pair), |set, row| self.typical(set, row));
+        Evidence { is_behind: &is_behind, mean: &mean, fundings: self.fundings() }.no_credit(Some(row), pair)
     }
 
     /// Returns whether the meetings of a rule set hardly ever reach their quorum.

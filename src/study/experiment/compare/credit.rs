@@ -23,7 +23,7 @@ pub(super) fn withhold_credit(pairs: &mut [Pair], metrics: &[Column], scenarios:
         found.as_ref().and_then(significant_increase).is_some_and(|gap| gap > row.threshold(largest_value))
     };
     let fundings = Vec::from_iter(scenarios.iter().map(Funding::of));
-    let evidence = Evidence { is_behind: &is_behind, missed_quorums: &|set| typical(set, Row::Quorum), fundings: &fundings };
+    let evidence = Evidence { is_behind: &is_behind, mean: &typical, fundings: &fundings };
     for Pair { of: [a, b], contrasts, .. } in pairs {
         for contrast in contrasts {
             let metric = &metrics[contrast.metric];

@@ -64,7 +64,7 @@ pub const FORMAL: Measure = Measure {
 pub const INDIRECT: Measure = Measure {
     label: "indirect power",
     definition: "Indirect power: the same if electors hold the seats that they fill, and nobody delegates.",
-    note: "of electors and holders",
+    note: "behind the seats",
     family: "indirect_power",
     field: Some(|group| group.indirect_power),
     ..FORMAL
