@@ -11,5 +11,5 @@ both = duckdb.sql(f"""
     select {names}, own, mean from own join '{folder}/settings.csv' using ({names}) where metric = '{metric}' order by all""")
 print(both)
 worst = max(abs(row[-1] - row[-2]) for row in both.fetchall())
-(n_settings,) = duckdb.sql(f"select count(*) from '{folder}/settings.csv' where metric = '{metric}'").fetchone()
+(n_settings,) = duckdb.sql(f"select count(*) from '{folder}/settings.csv' where metric = '{metric}'").fetchall()[0]
 assert len(both.fetchall()) == n_settings and worst < 1e-9, "the tables disagree"

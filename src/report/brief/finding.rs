@@ -73,13 +73,7 @@ pub fn headline(context: &Context) -> (String, String) {
             let more = gains.split_off(gains.len().min(MAX_TITLE_GAINS));
             let also = (!more.is_empty()).then(|| format!("It also {}.", list(&more)));
             let vacancies = control_costs::describe_vacancies(context).filter(|_| row == Row::Failed);
-            let sentences = [
-                also,
-                describe_shared_gains(context),
-                vacancies,
-                describe_drawbacks(context),
-                control_costs::describe_drawbacks(context),
-            ];
+            let sentences = [also, vacancies, describe_drawbacks(context), control_costs::describe_drawbacks(context)];
             // Among three or more, the first rule set can be eliminated by one that is eliminated in turn.
             let title = match gains.is_empty() {
                 true => format!("Choose {a}, although it has no clear gain over {b}"),
@@ -89,6 +83,7 @@ pub fn headline(context: &Context) -> (String, String) {
         }
     };
     sentences.extend(power::describe_majority_group(context).into_iter().chain(power::describe_veto(context)));
+    sentences.extend(describe_shared_gains(context).filter(|_| matches!(verdict, Verdict::Better(_))));
     (Vec::from_iter(context.alerts().into_iter().chain([title])).join(" "), sentences.join(" "))
 }
 
@@ -101,7 +96,7 @@ fn describe_shared_gains(context: &Context) -> Option<String> {
     let mut others = context.sets().filter(|set| ![best, reference].contains(set) && !rows.is_empty());
     let other = others.find(|set| rows.iter().all(|row| brings_half(*set, *row)))?;
     let gains = Vec::from_iter(rows.iter().map(|row| describe_difference(context, *row, [other, reference])));
-    Some(format!("Much of this comes with {} too, which {}.", context.name(other), gains.join(" and ")))
+    Some(format!("Much of the gain comes with {} too, which {}.", context.name(other), gains.join(" and ")))
 }
 
 /// Says where the recommendation loses. If it loses nowhere by enough to count, a smaller significant lag is named as such.

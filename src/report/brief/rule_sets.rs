@@ -5,7 +5,7 @@ use super::numbers::money;
 use crate::attack::Move;
 use crate::export::brief::Set;
 use crate::report::number_format::distinct;
-use crate::scenario::{Body, Scenario};
+use crate::scenario::{Body, Pays, Scenario, Source};
 use crate::story::{admission, members, rules, words};
 use crate::text::capital;
 use crate::units::BodyId;
@@ -127,8 +127,13 @@ fn describe_overcharging(plan: &[Move]) -> Option<String> {
 
 /// Names the kinds of decision whose route differs from the one that the page describes; empty if there are none.
 fn describe_other_kinds(scenario: &Scenario) -> String {
-    let Some(largest) = scenario.dearest_source() else { return String::new() };
-    let shown = &scenario.kinds[scenario.sources[largest.idx()].kind.idx()];
+    let money = |source: &Source| source.per_day * source.cost.moments().0;
+    let paying = scenario.sources.iter().rev().filter(|source| source.pays != Pays::Nothing && money(source) > 0.0);
+    let largest = paying.max_by(|one, other| money(one).total_cmp(&money(other)));
+    let Some(largest) = largest.or_else(|| Some(&scenario.sources[scenario.dearest_source()?.idx()])) else {
+        return String::new();
+    };
+    let shown = &scenario.kinds[largest.kind.idx()];
     let kinds = distinct(scenario.sources.iter().map(|source| source.kind)).into_iter().map(|kind| &scenario.kinds[kind.idx()]);
     let names: Vec<String> = kinds.filter(|kind| kind.route != shown.route).map(|kind| scenario.called(&kind.name)).collect();
     if names.is_empty() { String::new() } else { format!("{} decisions have other rules.", capital(&words::list(&names))) }

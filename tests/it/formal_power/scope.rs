@@ -70,6 +70,25 @@ fn a_board_that_one_funder_fills_earns_no_credit_for_power() {
 }
 
 #[test]
+fn a_brief_describes_the_rules_for_spending_however_large_the_unpaid_decisions_are() {
+    let place = Place::new();
+    let scenario = club(&MOTIONS.replace("size = 1 }", "size = 90_000 }"), "executive = { body = 'a' }");
+    std::fs::write(place.path("club.toml"), scenario).expect("it can be written");
+    let page =
+        stdout(&place.folkmoot(&["brief", "club.toml", "--with", "twin:title='Twin'", "--quick", "--trials", "20", "--json"]));
+    assert!(page.contains("The office decides alone") && page.contains("Policy decisions have other rules."), "{page}");
+}
+
+#[test]
+fn a_brief_of_the_three_steps_says_that_delegating_brings_much_of_the_gain() {
+    let files = ["funder_control", "funder_approval", "partnership"]
+        .map(|name| format!("{}/scenarios/{name}.toml", env!("CARGO_MANIFEST_DIR")));
+    let args = [&["brief"][..], &files.each_ref().map(String::as_str), &["--honest", "--quick", "--trials", "60"]].concat();
+    let said = stdout(&Place::new().folkmoot(&args));
+    assert!(said.contains("Much of the gain comes with \u{2018}Funders approve large requests\u{2019} too"), "{said}");
+}
+
+#[test]
 fn kinds_with_the_same_holders_need_no_note() {
     assert_eq!(power_notes(&parse(&club(MOTIONS, "vote = { body = 'b', period = '1 day' }"))), [""; 0]);
 }
