@@ -279,4 +279,8 @@ pub enum Event {
     AuditOrdered(BodyId),
     /// A supporter turned out because the vote was short of its quorum; the ballot follows.
     Rallied(PartyId, ProposalId),
+    /// A party has lost its seat, so its ballot or objection in the open stage no longer counts.
+    BallotLapsed(PartyId, ProposalId),
+    /// A deputy decides in the open stage, because all holders of the office stand aside.
+    Deputised(PartyId, ProposalId),
 }

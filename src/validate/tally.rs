@@ -192,6 +192,7 @@ fn safe_threshold_check(given: &Input) -> Result<Value, VectorError> {
         vetoes: None,
         not_before: None,
         veto_for: None,
+        keeps_approvals: false,
     };
     let mut told = CouncilValidator(left == 0);
     let council = Council::resolve(&written, &mut told);

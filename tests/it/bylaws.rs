@@ -302,7 +302,7 @@ fn a_bylaw_that_cannot_work_is_refused_with_a_reason() {
         (("proposals.purchases.admits", "'regular'"), "`regulars`"),
         (("bodies.board.meets.counts_vacancies", "true"), "with a `quorum`"),
         (("bodies.board.meets", "{ special = {}, seat_lost_after = 3 }"), "found only special ones"),
-        (("bodies.members.deputy", "'vice'"), "expected `elected` beside `deputy`"),
+        (("bodies.members.deputy", "'vice'"), "found that of a deputy"),
         (("bodies.chair.deputy", "'members'"), "found one without"),
         (("bodies.board.elected.co_opted_by", "'board'"), "expected `by_election`"),
         (("bodies.board.elected.nomination", "0"), "omit `nomination`"),

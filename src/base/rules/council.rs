@@ -37,6 +37,9 @@ pub struct Council<T = Ticks> {
     /// Minimum time during which vetoes are accepted, however many approvals there are. Default: none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub veto_for: Option<T>,
+    /// Whether an approval still counts after its member has lost the seat, as in some contracts. Default: false, so it lapses.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub keeps_approvals: bool,
 }
 
 impl Resolve for Council {
@@ -51,7 +54,7 @@ impl Resolve for Council {
     }
 
     fn resolve(written: &Council<Length>, draft: &mut dyn Draft) -> Council {
-        let Council { body, approvals, or_share, committees, vetoes, not_before, veto_for } = written.clone();
+        let Council { body, approvals, or_share, committees, vetoes, not_before, veto_for, keeps_approvals } = written.clone();
         match vetoes {
             None => draft.at_least_one("approvals", "approval", approvals),
             Some(vetoes) => draft.at_least_one("vetoes", "veto", vetoes),
@@ -72,7 +75,7 @@ impl Resolve for Council {
         }
         let not_before = not_before.map(|length| draft.ticks("not_before", length));
         let veto_for = veto_for.map(|length| draft.ticks("veto_for", length));
-        Council { body, approvals, or_share, committees, vetoes, not_before, veto_for }
+        Council { body, approvals, or_share, committees, vetoes, not_before, veto_for, keeps_approvals }
     }
 }
 
@@ -87,6 +90,7 @@ impl Council {
             vetoes: None,
             not_before: None,
             veto_for: None,
+            keeps_approvals: false,
         }
     }
 
@@ -251,6 +255,7 @@ impl Rule for Council {
             .and_if(self.approvals > 0, "it is refused once too few are left who could approve")
             .and_any(self.vetoes.map(|vetoes| format!("it is refused as soon as it has {} against it", counted(vetoes, "vote"))))
             .and_any(self.wakes().map(|least| format!("it must be open for {} before it can pass", time(least))))
+            .and_if(self.keeps_approvals, "an approval still counts after its member has lost the seat")
             .and_if(self.approvals > 0 && !meeting.is_empty(), "if the meeting neither approves nor refuses it, it lapses")
     }
 

@@ -46,5 +46,6 @@ pub fn stage(name: &str, guard: Guard, [on_pass, on_block, on_lapse]: [Next; 3])
         chair_office: None,
         optional: None,
         is_skipped_if_urgent: false,
+        recused_groups: Vec::new(),
     }
 }

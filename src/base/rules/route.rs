@@ -138,6 +138,8 @@ pub struct Stage {
     pub optional: Option<Ratio>,
     /// Whether an emergency skips it.
     pub is_skipped_if_urgent: bool,
+    /// Groups that stay out of every proposal.
+    pub recused_groups: Vec<GroupId>,
 }
 
 /// How a stage ended.
@@ -165,6 +167,12 @@ impl Stage {
             Judge::OtherMembers => self.decider.body(own),
             Judge::Body(body) => Some(body),
         }
+    }
+
+    /// Whether whole groups can have to stay out: by name, or as beneficiaries.
+    #[doc(hidden)]
+    pub fn recuses_groups(&self) -> bool {
+        self.recuses_beneficiaries || !self.recused_groups.is_empty()
     }
 
     /// How the stage ends on these facts; `None` while it is open.

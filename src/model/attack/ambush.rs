@@ -1,4 +1,4 @@
-//! Ambush attack: proposing just before a meeting that honest members will miss, and attending in full strength.
+//! Ambush attack: proposing just before a meeting that honest members will miss.
 //!
 //! * Price: the requests that are not made on other days.
 //! * Needs: a first stage at a meeting, and an insider in that body: only members hear who has sent apologies (`prices.apologies`).
@@ -10,7 +10,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 /// Dishonest proposals are submitted only on the day of the meeting that considers them, and only if enough honest members are
-/// known to be absent. All insiders attend. Combine this with a move that submits proposals every day.
+/// known to be absent. Combine this with a move that submits proposals every day.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Ambush {
@@ -31,7 +31,7 @@ impl Tactic for Ambush {
 
     fn told(&self, _wording: &Wording) -> String {
         match self.away {
-            0 => "submits proposals only on meeting days, with all insiders attending".to_owned(),
+            0 => "submits proposals only on meeting days".to_owned(),
             away => format!("submits proposals only at meetings that {} will miss", counted(away, "honest member")),
         }
     }

@@ -87,7 +87,7 @@ pub struct Procedure {
     pub source: SourceId,
     /// What is decided, if it is a motion and not a proposal.
     pub motion: Option<Motion>,
-    /// Groups that stand aside somewhere on the way, because they benefit.
+    /// Groups that stand aside somewhere on the way, by name or because they benefit.
     pub recused: Vec<GroupId>,
     /// The most that one proposal can be paid this way and the control that says so; `None` where the band is the only bound.
     pub largest_payment: Option<(Money, SpendingControl)>,

@@ -156,7 +156,7 @@ impl<'w> ProposalCase<'w> {
                 "this is not computed for staggered terms with one vote for each elector",
             ),
             (self.route[id.idx()].chair.is_some(), "this is not computed for an elected body with a casting vote"),
-            (self.recused_groups(id).next().is_some(), "this is not computed where elected members stand aside as beneficiaries"),
+            (self.recused_groups(id).next().is_some(), "this is not computed where elected members stand aside as a group"),
         ];
         obstacles.into_iter().find_map(|(holds, why)| holds.then_some(why))
     }
@@ -226,8 +226,24 @@ impl<'w> ProposalCase<'w> {
         }
         let recused: Vec<usize> = self.recused_groups(id).map(GroupId::idx).collect();
         let absent = self.absent.filter(|_| stage.recuses_proposer || self.source().is_motion);
-        seats.retain(|(party, _)| Some(*party) != absent && !recused.contains(&self.scenario.group_of(*party)));
+        let has_say = |party: PartyId| Some(party) != absent && !recused.contains(&self.scenario.group_of(party));
+        let was_staffed = !seats.is_empty();
+        seats.retain(|(party, _)| has_say(*party));
+        if was_staffed && seats.is_empty() {
+            seats = self.deputies(id, has_say);
+        }
         Assembly { seating: self.seating(id, seats.len()), seats }
+    }
+
+    /// Returns the seats of those who decide in a stage if all members of its body stand aside.
+    pub fn deputies(&self, id: StageId, has_say: impl Fn(PartyId) -> bool) -> Vec<(PartyId, Seat)> {
+        let Some(body) = self.deciding_body(id).map(|body| &self.scenario.bodies[body.idx()]) else { return Vec::new() };
+        let seat = |party: PartyId| {
+            let group = body.groups_in_any_version.iter().position(|group| group.idx() == self.scenario.group_of(party))?;
+            has_say(party).then_some((party, Seat { group, weight: Weight::ONE }))
+        };
+        let all = body.eligibility.deputy.into_iter().flat_map(|deputy| self.active_members(deputy)).filter_map(seat);
+        all.take(if self.route[id.idx()].mechanism.is_alone() { 1 } else { usize::MAX }).collect()
     }
 
     /// Returns whether so many members all have a say in a stage, or a panel is drawn from them.
@@ -245,8 +261,9 @@ impl<'w> ProposalCase<'w> {
         self.route[id.idx()].judges(self.source().own_body)
     }
 
-    /// Of a body that is drawn, only those with a seat in the stage judge.
+    /// Recused groups do not judge; of a body that is drawn, only those with a seat in the stage do.
     pub fn able_to_judge(&self, id: StageId, mut members: Vec<PartyId>, seats: &[(PartyId, Seat)]) -> Vec<PartyId> {
+        members.retain(|party| !self.route[id.idx()].recused_groups.contains(&self.world.parties().group()[party.idx()]));
         if self.judging_body(id).is_some_and(|body| self.scenario.bodies[body.idx()].drawn.is_some()) {
             members.retain(|party| seats.binary_search_by_key(party, |(holder, _)| *holder).is_ok());
         }

@@ -98,7 +98,15 @@ impl<'c> Request<'c> {
         let mut seats = self.seats(id);
         let mut judges = case.judging_body(id).map(|body| case.able_to_judge(id, self.players(body), &seats));
         judges.iter_mut().for_each(|judges| judges.retain(|party| Some(*party) != proposer));
-        seats.retain(|(party, _)| !stage.recuses_proposer || Some(*party) != proposer);
+        let has_say = |party: PartyId| !stage.recuses_proposer || Some(party) != proposer;
+        let was_staffed = !seats.is_empty();
+        seats.retain(|(party, _)| has_say(*party));
+        if was_staffed && seats.is_empty() {
+            let is_recused = |party: PartyId| {
+                case.scenario.is_group_recused(stage, case.world.parties().group()[party.idx()], case.proposal_source)
+            };
+            seats = case.deputies(id, |party| has_say(party) && !is_recused(party));
+        }
         let seating = case.seating(id, seats.len());
         let rule = stage.mechanism.delegation().filter(|_| self.delegates && seating == Seating::Own);
         let mut participants = Participants { judges, ..Assembly { seats, seating }.into() };

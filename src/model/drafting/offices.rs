@@ -29,7 +29,8 @@ fn can_recuse(scenario: &Scenario, source: SourceId, id: StageId) -> bool {
 }
 
 fn idle_recusal_defect(venue: &StageContext) -> Option<Defect> {
-    let (scenario, stage) = (venue.scenario, Some(venue.stage()).filter(|stage| stage.recuses_proposer)?);
+    let (scenario, stage) =
+        (venue.scenario, Some(venue.stage()).filter(|stage| stage.recuses_proposer && stage.recused_groups.is_empty())?);
     let mut sources = (0..scenario.sources.len()).filter(|at| scenario.sources[*at].kind == venue.kind());
     if sources.clone().any(|at| can_recuse(scenario, SourceId::at(at), venue.id)) {
         return None;

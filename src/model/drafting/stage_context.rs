@@ -75,7 +75,7 @@ impl<'s> StageContext<'s> {
         self.scenario.sources.iter().all(|source| source.kind != self.kind() || source.is_motion)
     }
 
-    /// Whether a group of its body stands aside, as beneficiaries, from the proposals of a source.
+    /// Whether a group of its body stands aside from the proposals of a source.
     pub fn is_recused(&self, group: usize, source: SourceId) -> bool {
         self.body().is_some_and(|body| self.scenario.is_group_recused(self.stage(), body.groups_in_any_version[group], source))
     }

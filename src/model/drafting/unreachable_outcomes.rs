@@ -45,7 +45,7 @@ pub fn defects(world: &World, venue: &StageContext) -> Vec<Defect> {
         let message = format!("no proposer can afford the bond of {bond}, so every proposal lapses");
         found.push(Defect::new(Flaw::UnheldWeight, venue.rule_path("bond"), message, "give the proposers a larger `purse`"));
     }
-    if stage.recuses_beneficiaries {
+    if stage.recuses_groups() {
         let sources = scenario.sources.iter().enumerate().filter(|(_, source)| comes_here(source));
         let defects = sources.map(|(at, _)| beneficiary_defects(venue, body, &seats, SourceId::at(at)));
         if let Some(defects) = defects.into_iter().find(|defects| !defects.is_empty()) {
@@ -60,27 +60,32 @@ pub fn defects(world: &World, venue: &StageContext) -> Vec<Defect> {
     found
 }
 
-/// What is wrong with the seats that are left when the beneficiaries of a source's proposals stand aside.
+/// What is wrong with the seats that are left when whole groups stand aside from a source's proposals.
 fn beneficiary_defects(venue: &StageContext, body: &Body, seats: &[SeatHolder], source: SourceId) -> Vec<Defect> {
     let left = Vec::from_iter(seats.iter().copied().filter(|(group, ..)| !venue.is_recused(*group, source)));
     let (name, stream) = (&body.name, &venue.scenario.sources[source.idx()].name);
     if left.len() == seats.len() || !left.is_empty() && venue.scenario.panel(venue.stage(), 0).is_some() {
         return Vec::new();
     }
+    let (who, why) = match venue.stage().recused_groups.is_empty() {
+        true => (format!("the beneficiaries of `{stream}`"), format!("benefits from the proposals of `{stream}` and ")),
+        false => ("the recused groups".to_owned(), String::new()),
+    };
     if !left.is_empty() {
         let recused = |defect: Defect| {
-            let message = format!("without the beneficiaries of `{stream}`, {}", defect.message);
+            let message = format!("without {who}, {}", defect.message);
             let hint = if defect.hint.is_empty() { format!("require at most {}", left.len()) } else { defect.hint };
             Defect::new(defect.flaw, defect.path, message, format!("{hint}, or write `recuse = \"proposer\"`"))
         };
         return mechanism_defects(venue, body, &left).into_iter().map(recused).collect();
     }
     let (flaw, so) = match venue.is_veto() {
+        _ if body.eligibility.deputy.is_some() => return Vec::new(),
         true => (Flaw::FutileObjections, "nobody is left to object, and every such proposal passes"),
         false if matches!(venue.stage().on_lapse, Next::Escalate(_)) => return Vec::new(),
         false => (Flaw::UnmetQuorum, "nobody is left to decide"),
     };
-    let message = format!("every member of `{name}` benefits from the proposals of `{stream}` and is recused: {so}");
+    let message = format!("every member of `{name}` {why}is recused: {so}");
     vec![Defect::new(flaw, venue.path("recuse"), message, "write `recuse = \"proposer\"`, or let another body decide")]
 }
 
@@ -113,8 +118,8 @@ fn recusal_defects(venue: &StageContext, body: &Body, seats: &[SeatHolder]) -> V
     if seats.is_empty() {
         let flaw = if venue.takes_objections() { Flaw::FutileObjections } else { Flaw::UnmetQuorum };
         let message = format!("`{}` has one seat: when its holder proposes, nobody is left to decide", body.name);
-        let has_deputy = matches!(venue.stage().on_lapse, Next::Escalate(_));
-        let hint = "remove `recuse`, or let another body decide";
+        let has_deputy = body.eligibility.deputy.is_some() || matches!(venue.stage().on_lapse, Next::Escalate(_));
+        let hint = "remove `recuse`, give the body a `deputy`, or let another body decide";
         return Vec::from_iter((!has_deputy).then(|| Defect::new(flaw, venue.path("recuse"), message, hint)));
     }
     let recused = |defect: Defect| {

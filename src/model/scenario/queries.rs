@@ -3,8 +3,8 @@
 use super::{BenefitsFrom, BodyKind, Scenario};
 use folkmoot_base::math;
 use folkmoot_base::rules::route::Decider;
-use folkmoot_base::rules::weight::{Basis, Curve};
-use folkmoot_base::rules::{Asks, Stage};
+use folkmoot_base::rules::weight::{Basis, Curve, Measure};
+use folkmoot_base::rules::{Asks, Mechanism, Stage};
 use folkmoot_base::units::{BodyId, GroupId, Money, PartyId, SourceId, StageId, Weight};
 
 /// Whether members act on any day until a clock has run out: there [`super::Group::turnout`] says how many do, where it is given.
@@ -69,9 +69,22 @@ impl Scenario {
         if group.own_benefit != 0.0 && !source.is_motion && gains() { group.own_benefit } else { 0.0 }
     }
 
-    /// Returns whether a whole group is recused, as beneficiaries, from a stage of a source's proposals.
+    /// Returns whether a whole group is recused, by name or as beneficiaries, from a stage of a source's proposals.
     pub fn is_group_recused(&self, stage: &Stage, group: GroupId, source: SourceId) -> bool {
-        stage.recuses_beneficiaries && self.private_benefit(group, source) > 0.0
+        stage.recused_groups.contains(&group) || stage.recuses_beneficiaries && self.private_benefit(group, source) > 0.0
+    }
+
+    /// Returns whether a stage is decided by those who have a seat in its body on the day. Otherwise it has a record date: those
+    /// decide who had a seat when it opened.
+    pub(crate) fn follows_seats(&self, stage: &Stage, body: BodyId) -> bool {
+        let (body, rule) = (&self.bodies[body.idx()], &stage.mechanism);
+        if rule.asks() == Asks::Nothing || matches!(rule, Mechanism::Dispute(_) | Mechanism::Jury(_)) {
+            return false;
+        }
+        let is_sitting =
+            stage.at_meeting || matches!(rule, Mechanism::Council(_) | Mechanism::Consent(_) | Mechanism::Executive(_));
+        let is_token_vote = rule.weighting().basis.reads(Measure::Tokens);
+        body.elected.is_some() || !is_token_vote && (is_sitting || !body.eligibility.among.is_empty())
     }
 
     /// Seats of the panel that is drawn for a proposal in a stage, after so many appeals; `None` where all members of its body sit.

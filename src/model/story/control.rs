@@ -53,7 +53,9 @@ fn who_stands_aside(scenario: &Scenario, procedure: &Procedure) -> String {
         }
     };
     let groups = Vec::from_iter(procedure.recused.iter().map(|group| format!("the {}", scenario.people(group.idx()))));
-    let recused = (!groups.is_empty()).then(|| format!("Those who benefit must stand aside: {}. ", list(&groups)));
+    let is_named = scenario.kinds[procedure.kind.idx()].route.iter().any(|stage| !stage.recused_groups.is_empty());
+    let who = if is_named { "Some" } else { "Those who benefit" };
+    let recused = (!groups.is_empty()).then(|| format!("{who} must stand aside: {}. ", list(&groups)));
     absent.into_iter().chain(recused).collect()
 }
 

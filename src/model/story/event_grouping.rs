@@ -85,6 +85,7 @@ fn differ_only_in_member(a: &Event, b: &Event) -> bool {
         (Event::KeptBack(a), Event::KeptBack(b)) => a == b,
         (Event::Read(_, a), Event::Read(_, b)) | (Event::Decisive(_, a), Event::Decisive(_, b)) => a == b,
         (Event::CouldTurn(_, a), Event::CouldTurn(_, b)) | (Event::Drawn(_, a), Event::Drawn(_, b)) => a == b,
+        (Event::BallotLapsed(_, a), Event::BallotLapsed(_, b)) | (Event::Deputised(_, a), Event::Deputised(_, b)) => a == b,
         (Event::Cancelled(a, _), Event::Cancelled(b, _)) => a == b,
         (Event::Elected(_, a), Event::Elected(_, b)) => a == b,
         (Event::BecameInactive(_, a, one), Event::BecameInactive(_, b, other)) => (a, one) == (b, other),
@@ -126,6 +127,8 @@ fn member_and_proposal(event: &Event) -> (Option<PartyId>, Option<ProposalId>) {
         | Event::Drawn(party, p)
         | Event::Warned(party, p)
         | Event::Rallied(party, p)
+        | Event::BallotLapsed(party, p)
+        | Event::Deputised(party, p)
         | Event::Bribed(party, p, _)
         | Event::Charged(party, p, _)
         | Event::Staked(party, p, _)

@@ -72,6 +72,10 @@ fn describe_objections(tally: &Tally, weights: &mut WeightWords) -> String {
 /// The whole: where, how long, what was done, what that meant, and what was lacking.
 pub fn told(scenario: &Scenario, stage: &Stage, tally: &Tally, ending: Ending, now: Tick) -> String {
     let time = after(scenario.clock, now.since(tally.opened));
+    if tally.electorate.seats == 0 && stage.mechanism.asks() != Asks::Nothing {
+        let passes = if ending == Ending::Pass { ", so it passes" } else { "" };
+        return format!("stage {} ends {time}: nobody is left to decide{passes}", stage.name);
+    }
     let as_many = tally.count.yes.weight >= tally.count.no.weight;
     let all = Facts::all_spoken(tally.electorate);
     let facts = Facts { count: tally.count, usual_turnout: tally.usual_turnout.unwrap_or(all.usual_turnout), ..all };

@@ -111,5 +111,6 @@ fn stage_caveats(scenario: &Scenario, stage: &Stage) -> Vec<&'static str> {
     notes.extend(stage.mechanism.weighting().cap.map(|_| "weights are capped"));
     notes.extend(stage.recuses_proposer.then_some("for a proposer from outside this body"));
     notes.extend(stage.recuses_beneficiaries.then_some("before any beneficiary stands aside"));
+    notes.extend((!stage.recused_groups.is_empty()).then_some("before the recused groups stand aside"));
     notes
 }

@@ -6,7 +6,8 @@ use folkmoot_base::rules::{self, Resolve};
 use folkmoot_base::units::{Money, Ratio, Weight};
 use folkmoot_base::written::Length;
 use schemars::JsonSchema;
-use serde::{Deserialize, Serialize};
+use serde::de::{self, Visitor};
+use serde::{Deserialize, Deserializer, Serialize};
 
 /// A kind of decision.
 #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
@@ -95,9 +96,10 @@ macro_rules! stages {
             /// on any day.
             #[serde(skip_serializing_if = "Option::is_none")]
             pub at: Option<AtFile>,
-            /// Who is excluded from this stage: the `proposer`, or all `beneficiaries`. Absent: nobody.
+            /// Who is excluded from this stage: the `proposer`, all `beneficiaries`, a group as in `{ group = "host" }`, or a
+            /// list of these. Absent: nobody.
             #[serde(skip_serializing_if = "Option::is_none")]
-            pub recuse: Option<RecuseFile>,
+            pub recuse: Option<RecusalsFile>,
             /// Maximum number of proposals in the stage at once, from 1; others of the same kind queue in order. Absent: any
             /// number.
             #[serde(skip_serializing_if = "Option::is_none")]
@@ -186,13 +188,57 @@ pub enum AtFile {
 }
 
 /// Who is excluded from a stage.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum RecuseFile {
     /// The proposer.
     Proposer,
     /// The proposer, and every member to whom the proposal brings an `own_benefit` above 0.
     Beneficiaries,
+    /// All members of this group, such as the employees of one company. They judge no objections in the stage either.
+    Group(String),
+}
+
+/// One recusal, or several.
+#[derive(Clone, Debug, Serialize, JsonSchema)]
+#[serde(untagged)]
+pub enum RecusalsFile {
+    /// One.
+    One(RecuseFile),
+    /// All of these.
+    Several(Vec<RecuseFile>),
+}
+
+impl RecusalsFile {
+    pub fn as_slice(&self) -> &[RecuseFile] {
+        match self {
+            RecusalsFile::One(one) => std::slice::from_ref(one),
+            RecusalsFile::Several(all) => all,
+        }
+    }
+}
+
+/// Written out, because the derived one loses the reason for an error.
+impl<'de> Deserialize<'de> for RecusalsFile {
+    fn deserialize<D: Deserializer<'de>>(from: D) -> Result<RecusalsFile, D::Error> {
+        struct OneOrSeveral;
+        impl<'de> Visitor<'de> for OneOrSeveral {
+            type Value = RecusalsFile;
+            fn expecting(&self, f: &mut std::fmt::Formatter) -> std::fmt::Result {
+                f.write_str("`proposer`, `beneficiaries`, `{ group = \"NAME\" }` or a list of these")
+            }
+            fn visit_str<E: de::Error>(self, word: &str) -> Result<RecusalsFile, E> {
+                RecuseFile::deserialize(de::value::StrDeserializer::new(word)).map(RecusalsFile::One)
+            }
+            fn visit_map<A: de::MapAccess<'de>>(self, table: A) -> Result<RecusalsFile, A::Error> {
+                RecuseFile::deserialize(de::value::MapAccessDeserializer::new(table)).map(RecusalsFile::One)
+            }
+            fn visit_seq<A: de::SeqAccess<'de>>(self, list: A) -> Result<RecusalsFile, A::Error> {
+                Vec::deserialize(de::value::SeqAccessDeserializer::new(list)).map(RecusalsFile::Several)
+            }
+        }
+        from.deserialize_any(OneOrSeveral)
+    }
 }
 
 /// What happens to a proposal after a stage.

@@ -52,7 +52,7 @@ pub struct BodyFile {
     /// Elected bodies in which a member may hold only so many seats at once, this body included. Absent: no limit.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub incompatible: Option<crate::scenario::Incompatibility<String>>,
-    /// Body whose members stand in while nobody can act in this elected body, because of a vacancy or a suspension. The deputy
+    /// Body whose members stand in while nobody can act in this one, because of a vacancy, a suspension or a recusal. The deputy
     /// also has the office's casting vote whenever its holder takes no side. Absent: none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub deputy: Option<String>,

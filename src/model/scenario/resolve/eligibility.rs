@@ -119,9 +119,13 @@ impl Resolver<'_, '_> {
         let Body { name: own, elected, groups_in_any_version: seated, .. } = &bodies[id.idx()];
         let path = format!("bodies.{own}.deputy");
         let deputy = self.other_body_id(&path, name, id, bodies)?;
-        if elected.is_none() {
-            let hint = "add `elected`, or remove `deputy`: without elections, the next member of a body stands in for the first";
-            self.error_hint(&path, "expected `elected` beside `deputy`, found none", hint);
+        if elected.is_none() && seated.first().is_some_and(|first| bodies[deputy.idx()].groups_in_any_version.contains(first)) {
+            let hint = format!("add `elected`, or declare the group that holds `{own}` above those of `{name}`");
+            self.error_hint(
+                &path,
+                format!("expected the first seat of `{own}` to be its holder's, found that of a deputy"),
+                hint,
+            );
         } else if self.is_fully_parsed && !bodies[deputy.idx()].groups_in_any_version.iter().all(|group| seated.contains(group)) {
             let message = format!("expected every group of `{name}` to have seats in `{own}`, found one without");
             self.error_hint(&path, message, format!("add `\"{own}\"` to the `seats` of the groups that sit in `{name}`"));

@@ -1,13 +1,13 @@
 //! Resolves kinds of decision and their routes: bodies, transitions, and checks for unworkable routes.
 
 use super::Resolver;
-use crate::scenario::file::route::{AtFile, RecuseFile};
+use crate::scenario::file::route::{AtFile, RecusalsFile, RecuseFile};
 use crate::scenario::file::{NextFile, StageFile};
 use crate::scenario::{Body, BodyKind, Group, Kind, error_messages};
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::{Asks, Defect, Executive, Flaw, Guard, Mechanism, Next, Route, Stage};
 use folkmoot_base::text;
-use folkmoot_base::units::StageId;
+use folkmoot_base::units::{GroupId, StageId};
 
 /// Bodies and groups, for checks that count seats.
 pub(super) struct Participants<'a> {
@@ -120,13 +120,15 @@ impl Resolver<'_, '_> {
         }
         let any_number = "omit `at_a_time` for no limit";
         self.check_positive(&format!("{path}.at_a_time"), "at a time", stage.at_a_time, any_number);
+        let recusals = stage.recuse.as_ref().map_or(&[][..], RecusalsFile::as_slice);
         Stage {
             name: text::name(stage.name.as_deref().unwrap_or_default()),
             guard,
             decider,
             at_meeting: stage.at == Some(AtFile::Meeting),
-            recuses_proposer: stage.recuse.is_some(),
-            recuses_beneficiaries: stage.recuse == Some(RecuseFile::Beneficiaries),
+            recuses_proposer: recusals.iter().any(|recusal| !matches!(recusal, RecuseFile::Group(_))),
+            recuses_beneficiaries: recusals.contains(&RecuseFile::Beneficiaries),
+            recused_groups: self.resolve_recused_groups(&format!("{path}.recuse"), recusals, decider, seats),
             chair: stage.vote.as_ref().and_then(|vote| self.resolve_chair(path, vote.casting_vote.as_deref()?, decider, seats)),
             chair_office: stage.vote.as_ref().and_then(|vote| self.chair_office(vote.casting_vote.as_deref()?)),
             optional: stage.optional,
@@ -141,6 +143,27 @@ impl Resolver<'_, '_> {
             mechanism,
             judge,
         }
+    }
+
+    fn resolve_recused_groups(
+        &mut self,
+        path: &str,
+        recusals: &[RecuseFile],
+        decider: Decider,
+        seats: &Participants,
+    ) -> Vec<GroupId> {
+        let mut groups = Vec::new();
+        for recusal in recusals {
+            let RecuseFile::Group(name) = recusal else { continue };
+            let (n_problems, id) = (self.problems.len(), self.group_id(path, name));
+            let is_seated = seats.deciding(decider).any(|body| body.groups_in_any_version.contains(&id));
+            if self.is_fully_parsed && self.problems.len() == n_problems && !is_seated {
+                let message = format!("`recuse` can never apply: `{name}` has no seats in the body that decides here");
+                self.warn(path, message, "name a group that sits in it, or remove `recuse`");
+            }
+            groups.push(id);
+        }
+        groups
     }
 
     fn resolve_decider(&mut self, path: &str, stage: &StageFile, mechanism: &Mechanism) -> Decider {

@@ -24,7 +24,36 @@ impl TextRenderer<'_> {
         let objections = Prose::default()
             .and_if(objects, "an objection must give a reason, and private interest does not count as one")
             .then(stages().any(|stage| stage.judge != Judge::Nobody).then_some(judges));
-        Chapter::from_clauses("All decisions", [("steps", steps), ("objections", objections)])
+        Chapter::from_clauses(
+            "All decisions",
+            [("steps", steps), ("seats", self.seat_changes_clause()), ("objections", objections)],
+        )
+    }
+
+    /// Who has a say in an open step when the members of its body change.
+    fn seat_changes_clause(&self) -> Prose {
+        let scenario = self.scenario;
+        let (mut on_the_day, mut has_record_date) = (false, false);
+        for source in &scenario.sources {
+            for stage in scenario.kinds[source.kind.idx()].route.iter().filter(|stage| stage.mechanism.asks() != Asks::Nothing) {
+                let follows = stage.decider.body(source.own_body).is_some_and(|body| scenario.follows_seats(stage, body));
+                *(if follows { &mut on_the_day } else { &mut has_record_date }) = true;
+            }
+        }
+        let (which, others) = match on_the_day && has_record_date {
+            true => (
+                "a step that takes approvals or consent, or is taken by office holders or at a meeting,",
+                "any other step, and in a vote by tokens",
+            ),
+            false => ("a step", "a step"),
+        };
+        Prose::default()
+            .and_if(on_the_day, format!("{which} is decided by those who have a seat on the day"))
+            .and_if(on_the_day, "a new member has a say in what is still open, and what a former member said lapses")
+            .and_if(
+                has_record_date,
+                format!("in {others}, those have a say who were members when it began, and a ballot once cast stays"),
+            )
     }
 
     pub(super) fn decision_kind_chapter(&self, id: KindId) -> Chapter {
@@ -97,6 +126,8 @@ impl TextRenderer<'_> {
         let deputy = stage.chair_office.and_then(|office| self.scenario.bodies[office.idx()].eligibility.deputy);
         let stands_in = |deputy| format!("if its holder is absent or takes no side, it passes to {}", self.the_body(deputy));
         let chair = office.or_else(|| stage.chair.map(|chair| self.scenario.people(chair.idx())));
+        let recused =
+            Vec::from_iter(stage.recused_groups.iter().map(|group| format!("the {}", self.scenario.people(group.idx()))));
         rule.provisions(&article)
             .then(rule.counts_weight().then(|| rule.weighting().provisions()))
             .and_any(chair.map(|chair| format!("the casting vote belongs to the {chair}")))
@@ -109,6 +140,7 @@ impl TextRenderer<'_> {
             .and_if(stage.is_skipped_if_urgent, "an emergency skips this step")
             .and_if(stage.recuses_proposer, "its proposer has no say")
             .and_if(stage.recuses_beneficiaries, "nobody who benefits from it has a say")
+            .and_if(!recused.is_empty(), format!("no member of {} has a say", joined(&recused, "or")))
             .then(self.objection_clause(kind, stage))
             .and_any(
                 stage.lapses_after.map(|limit| format!("a proposal that is still open after {} lapses", self.fmt_time(limit))),

@@ -25,9 +25,9 @@ impl TextRenderer<'_> {
             .and_any(body.elected.and_then(|elected| elected.co_opted_by).map(co_option))
             .and_if(!rules.among.is_empty(), among)
             .and_any(rules.incompatible.as_ref().map(limit))
-            .and_any(
-                rules.deputy.map(|deputy| format!("while nobody can act in it, its powers pass to {}", self.the_body(deputy))),
-            )
+            .and_any(rules.deputy.map(|deputy| {
+                format!("while nobody can act in it, or where all must stand aside, its powers pass to {}", self.the_body(deputy))
+            }))
             .then(rules.inactive.map(|rule| inactivity_clause(rule, body.meets.is_some())))
     }
 }

@@ -12,7 +12,8 @@ mod outlook;
 
 pub use ledger::Ledger;
 
-use super::{Idea, Subject, World};
+use super::decisions::motions::Stance;
+use super::{Idea, Slot, Subject, World};
 use crate::attack::{Escort, Experience, Lookout, Request, Scheme};
 use crate::event::Outcome;
 use crate::reuse::reusable;
@@ -37,8 +38,6 @@ pub(in crate::world) struct AdversaryState {
     blocking: bool,
     /// Whether the insiders have begun to name self-dealing.
     accuses: bool,
-    /// The body to whose meeting all insiders come today.
-    packed_meeting_body: Option<BodyId>,
 }
 
 reusable!(AdversaryState: collusion, hidden_thefts, track_records);
@@ -52,11 +51,6 @@ impl AdversaryState {
     /// Whether the insiders name self-dealing when they oppose a proposal.
     pub fn accuses(&self) -> bool {
         self.accuses
-    }
-
-    /// Whether all insiders come to today's meeting of a body.
-    pub fn musters_at(&self, body: BodyId) -> bool {
-        self.packed_meeting_body == Some(body)
     }
 }
 
@@ -72,7 +66,7 @@ impl World<'_> {
     /// The adversary's turn: its moves, in the order of its plan.
     pub(crate) fn run_adversary_turn(&mut self) {
         let Some(adversary) = &self.scenario.organisation.adversary else { return };
-        (self.adversary.blocking, self.adversary.packed_meeting_body) = (false, None);
+        self.adversary.blocking = false;
         self.repay_token_loan();
         let lookout = self.adversary_view(adversary);
         let mut does = |scheme| match scheme {
@@ -92,6 +86,15 @@ impl World<'_> {
     /// Whether the insiders oppose a proposal that another brings now; they are paid for it.
     pub(in crate::world) fn try_obstruct_proposal(&mut self, proposer: PartyId) -> bool {
         self.adversary.blocking && !self.parties.bought[proposer.idx()] && self.try_pay_cost(self.price_of_request())
+    }
+
+    /// Returns whether a party is paid to support or to oppose an open proposal.
+    pub(in crate::world) fn is_paid_for(&self, party: PartyId, slot: Slot) -> bool {
+        let state = &self.states[slot.idx()];
+        let is_supported = state.motion.is_some_and(|motion| motion.insiders == Stance::Support);
+        let matters =
+            is_supported || self.proposals.adversary[state.proposal.idx()] || self.proposals.obstructed[state.proposal.idx()];
+        matters && (self.parties.bought[party.idx()] || self.is_bribed(party, state.proposal))
     }
 
     /// The adversary learns what became of a proposal, if it was a dishonest request.
@@ -154,7 +157,7 @@ impl World<'_> {
         let request = request.cut_to(self.largest_allowed_cost(source, request.cost))?;
         let front = self.choose_insider_proposer(adversary.source, request.takes_turns)?;
         if let Some(away) = request.needs_away {
-            self.adversary.packed_meeting_body = Some(self.poorly_attended_body(adversary, request.cost, away)?);
+            self.poorly_attended_body(adversary, request.cost, away)?;
         }
         let escorts = || adversary.plan.iter().filter_map(|step| step.escort());
         for escort in escorts() {

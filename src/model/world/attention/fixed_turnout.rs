@@ -24,6 +24,7 @@ impl World<'_> {
     pub(in crate::world) fn schedule_turnout(&mut self, slot: Slot, group: usize, range: Range<usize>, turnout: Ratio) {
         let window = f64::from(self.stage_state(slot).closes.since(self.now).0);
         let (mut stream, turnout) = self.turnout_draws(slot, group, turnout);
+        stream.seek((range.start - self.scenario.groups[group].first.idx()) as u64);
         let mut numbers = std::mem::take(&mut self.reading_queue.independent_schedule.bench.numbers);
         // More than this come about once in a billion times.
         let most = turnout * range.len() as f64 + 6.0 * math::sqrt(range.len() as f64);

@@ -106,6 +106,7 @@ impl World<'_> {
         let (state, schedule) = (&mut states[slot.idx()], &mut reading_queue.independent_schedule);
         let at = state.proposal.idx();
         let mut luck = rng.stream(Purpose::Judgement, proposals.lineage[at].0, self.scenario.groups[group].key, 0);
+        luck.seek((range.start - self.scenario.groups[group].first.idx()) as u64);
         // A day more than there is, for rounding.
         let days = f64::from(state.stage_state.latest.since(*now).0) + 1.0;
         let (stretch, salience) = (proposals.need[at] / state.salience, state.salience);
@@ -130,6 +131,16 @@ impl World<'_> {
             }
         }
         schedule.bench = bench;
+    }
+
+    /// A reader who is asked late has not read on the days since the stage opened.
+    pub(in crate::world) fn start_reading_today(&mut self, slot: Slot, party: PartyId) {
+        let (state, p) = (&mut self.states[slot.idx()], party.idx());
+        if state.readers.has(party, Flags::QUEUED) {
+            let missed = self.reading_queue.independent_schedule.rates[p] * f64::from(state.stage_state.had(self.now).0);
+            state.readers.work_out(p, self.proposals.need[state.proposal.idx()] / state.salience);
+            state.readers.number[p] += missed;
+        }
     }
 
     /// A proposal becomes conspicuous to readers who read each item alone: what they still need of it takes them less time from tomorrow on.

@@ -212,7 +212,7 @@ impl World<'_> {
     pub(crate) fn has_business(&self, body: BodyId, notified_by: Tick) -> bool {
         let mut stages = self.agendas.bodies[body.idx()].items.iter().map(|slot| self.stage_state(*slot));
         stages.any(|stage| !stage.tabled && stage.opened <= notified_by)
-            || self.objections.await_meeting_of(body)
+            || self.objections.waiting_for(body).next().is_some()
             || self.agendas.audit == AuditOrder::Before(body)
     }
 
@@ -244,21 +244,26 @@ impl World<'_> {
         self.scenario.bodies[id.idx()].key.nth(FIRST_DATED_MEETING + u64::from(self.now.0))
     }
 
+    /// Returns whether a party comes to today's meeting of a body in any case, because it is paid for an item of business.
+    pub(in crate::world) fn is_paid_to_attend(&self, party: PartyId, body: BodyId) -> bool {
+        let mut business = self.agendas.bodies[body.idx()].items.iter().copied().chain(self.objections.waiting_for(body));
+        self.scenario.organisation.adversary.is_some() && business.any(|slot| self.is_paid_for(party, slot))
+    }
+
     fn gather_attendees(&mut self, id: BodyId, meets: &Meetings, subject: Key) {
-        let musters = self.adversary.musters_at(id);
-        let World { agendas, seats, rng, parties, .. } = self;
-        agendas.roster.clear();
-        for run in seats.runs(id) {
+        let mut roster = self.agendas.roster.emptied();
+        for run in self.seats.runs(id) {
             let attendance = self.scenario.groups[run.group].attendance(&self.scenario.bodies[id.idx()], meets).value();
-            let mut stream = rng.stream(Purpose::Attendance, subject, self.scenario.groups[run.group].key, 0);
+            let mut stream = self.rng.stream(Purpose::Attendance, subject, self.scenario.groups[run.group].key, 0);
             for k in 0..run.len {
                 let party = PartyId(run.first.0 + k);
-                let comes = stream.uniform() < attendance || musters && parties.bought[party.idx()];
-                if comes && parties.active[party.idx()] && seats.is_held(id, run.seat + k) {
-                    agendas.roster.push(party);
+                let comes = stream.uniform() < attendance || self.is_paid_to_attend(party, id);
+                if comes && self.parties.active[party.idx()] && self.seats.is_held(id, run.seat + k) {
+                    roster.push(party);
                 }
             }
         }
+        self.agendas.roster = roster;
     }
 
     /// Members who were not at the meeting that let a proposal pass read the minutes, at the expense of the days that follow.
@@ -278,7 +283,7 @@ impl World<'_> {
     /// Deals with the oldest items that somebody present may act on; the others wait and take no slot. Everybody present who may
     /// act on an item has read it then, and speaks. An item that came after `notified_by` waits, unless the members waive notice.
     fn handle_agenda(&mut self, body: BodyId, slots: u32, notified_by: Option<Tick>, waives_notice: bool) {
-        let World { agendas, states, proposals, reading_queue, finished_reads, events, rng: dice, parties, .. } = self;
+        let World { agendas, seats, states, proposals, reading_queue, finished_reads, events, rng: dice, parties, .. } = self;
         let minds = JudgementContext { scenario: self.scenario, dice, parties, proposals };
         let mut left = slots;
         for slot in &agendas.bodies[body.idx()].items {
@@ -288,17 +293,22 @@ impl World<'_> {
             if is_late && !waives_notice {
                 continue;
             }
-            let mut spoke = 0;
-            for party in &agendas.roster {
-                if left == 0 || !state.readers.has(*party, Flags::MAY_ACT) {
-                    continue;
+            let (mut spoke, has_deputies) = (0, state.stage_state.has_deputies);
+            let mut speak = |party: PartyId| {
+                if left == 0 || !state.readers.has(party, Flags::MAY_ACT) {
+                    return;
                 }
-                if minds.read(state, *party) {
-                    events.push(Event::Read(*party, proposal));
-                    reading_queue.charge_attention(*party, proposals.need[proposal.idx()]);
+                if minds.read(state, party) {
+                    events.push(Event::Read(party, proposal));
+                    reading_queue.charge_attention(party, proposals.need[proposal.idx()]);
                 }
                 spoke += 1;
-                finished_reads.push((*party, *slot));
+                finished_reads.push((party, *slot));
+            };
+            match has_deputies {
+                // They are called in for their item.
+                true => seats.chairs(body).for_each(&mut speak),
+                false => agendas.roster.iter().copied().for_each(&mut speak),
             }
             if spoke > 0 {
                 left -= 1;

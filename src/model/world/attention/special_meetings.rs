@@ -81,7 +81,8 @@ impl World<'_> {
             let turnout = group.turnout.filter(|_| rules.elected.is_none());
             let reach = rules.meets.as_ref().map(|meets| group.attendance(rules, meets)).or(turnout);
             let draw = || self.uniform_draw(*party, Purpose::Attendance, self.proposals.lineage[proposal.idx()].0);
-            self.states[slot.idx()].readers.has(*party, Flags::READ) || reach.is_none_or(|reach| draw() < reach.value())
+            let knows = self.states[slot.idx()].readers.has(*party, Flags::READ) || self.is_paid_for(*party, slot);
+            knows || reach.is_none_or(|reach| draw() < reach.value())
         };
         let first = readers.len();
         readers.extend(self.active_members(body).filter(is_reached));

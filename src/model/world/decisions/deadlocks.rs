@@ -70,6 +70,9 @@ impl World<'_> {
     fn max_electorate(&self, source: &Source, stage: &Stage, row: usize) -> Side {
         let (body, mut electorate, bodies) = (self.seats.row(row).body, self.seats.row(row).electorate, &self.scenario.bodies);
         let Some(body) = body.filter(|_| stage.recuses_proposer && !stage.mechanism.is_alone()) else { return electorate };
+        if electorate.seats == 1 && bodies[body.idx()].eligibility.deputy.is_some() {
+            return electorate;
+        }
         let (deciding, proposing) = (&bodies[body.idx()], &bodies[source.body.idx()].groups);
         if body == source.body || deciding.elected.is_none() && proposing.iter().all(|group| deciding.groups.contains(group)) {
             let proposers = self

@@ -4,6 +4,7 @@ pub(super) mod admission_queue;
 pub(super) mod continuous_approval;
 mod counterfactual_tally;
 pub(super) mod deadlocks;
+mod electorate;
 pub(super) mod funding_rounds;
 pub(super) mod joint_ballots;
 pub(super) mod juries;

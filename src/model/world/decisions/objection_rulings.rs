@@ -62,9 +62,15 @@ impl PendingObjections {
         self.objections[first..].sort_unstable_by_key(|objection| (objection.objector, states[objection.slot.idx()].proposal));
     }
 
-    /// Returns whether an objection waits for a meeting of this body.
-    pub fn await_meeting_of(&self, body: BodyId) -> bool {
-        self.objections.iter().any(|objection| objection.due_at == Tick::NEVER && objection.judging_body == body)
+    /// Nobody will rule on the objection of a former member.
+    pub fn withdraw(&mut self, slot: Slot, objector: PartyId) {
+        self.objections.retain(|objection| (objection.slot, objection.objector) != (slot, objector));
+    }
+
+    /// Returns the proposals with an objection that waits for a meeting of this body.
+    pub fn waiting_for(&self, body: BodyId) -> impl Iterator<Item = Slot> + Clone {
+        let waits = move |objection: &&PendingObjection| objection.due_at == Tick::NEVER && objection.judging_body == body;
+        self.objections.iter().filter(waits).map(|objection| objection.slot)
     }
 
     /// Nobody will rule on objections in a stage that has ended.
@@ -203,15 +209,20 @@ impl World<'_> {
 
     /// Keeps those who may judge: nobody who objected to the proposal, nor its proposer. They read what they judge.
     fn open_hearing(&mut self, objection_idx: usize, first_judge_idx: usize) {
-        if let Some(motion) = self.states[self.objections.objections[objection_idx].slot.idx()].motion {
+        let slot = self.objections.objections[objection_idx].slot;
+        let (motion, recused) = (self.states[slot.idx()].motion, &self.stage(slot).recused_groups);
+        if motion.is_some() || !recused.is_empty() {
             let mut judges = std::mem::take(&mut self.objections.judges);
-            judges.extract_if(first_judge_idx.., |judge| self.is_concerned(motion.subject, *judge)).for_each(drop);
+            let stands_aside = |judge: &mut PartyId| {
+                recused.contains(&self.parties.group[judge.idx()])
+                    || motion.is_some_and(|it| self.is_concerned(it.subject, *judge))
+            };
+            judges.extract_if(first_judge_idx.., stands_aside).for_each(drop);
             self.objections.judges = judges;
         }
         let World { objections, states, proposals, reading_queue, finished_reads, events, rng: dice, parties, .. } = self;
-        let PendingObjections { objections, hearings, judges } = objections;
+        let PendingObjections { hearings, judges, .. } = objections;
         let minds = JudgementContext { scenario: self.scenario, dice, parties, proposals };
-        let slot = objections[objection_idx].slot;
         let state = &mut states[slot.idx()];
         let id = state.proposal;
         let proposal = id.idx();

@@ -161,10 +161,10 @@ impl World<'_> {
             facts: self.facts(state, &[]),
         };
         self.pivot_buffers.seat_run_actions.clear();
-        let row = self.seats.row(state.stage_state.row);
+        let n_seats = state.stage_state.n_seats(&self.seats);
         self.pivot_buffers
             .seat_run_actions
-            .extend(self.seats.runs(body).iter().map(|run| SeatRunActions::from_state(state, run.up_to(row.seats))));
+            .extend(self.seats.runs(body).iter().map(|run| SeatRunActions::from_state(state, run.up_to(n_seats))));
         self.record_decisive(&frame, slot);
         self.record_potential_pivots(&frame, slot, body);
     }
@@ -180,7 +180,7 @@ impl World<'_> {
             ..
         } = self;
         let state = &states[slot.idx()];
-        let (row, readers) = (seats.row(state.stage_state.row), &state.readers);
+        let (n_seats, readers) = (state.stage_state.n_seats(seats), &state.readers);
         let acts = possible_acts(frame.stage);
         for ((idx, run), conduct) in (0..).zip(seats.runs(body)).zip(seat_run_actions) {
             let mut turns_by_another_act = |own: StageAction, carried: Side| {
@@ -195,7 +195,7 @@ impl World<'_> {
             if !trials.may_any_be_pivotal(state, conduct, &StageAction::ALL, &mut turns_by_another_act) {
                 continue;
             }
-            for p in run.up_to(row.seats) {
+            for p in run.up_to(n_seats) {
                 let (act, carried @ Side { weight, .. }) = (readers.act[p], state.stage_state.carries(p));
                 let may = || parties.active[p] && readers.marks[p].any(Flags::SEATED) && !state.stage_state.is_spoken_for(p);
                 if !trials.is_ruled_out(act, weight)

@@ -18,6 +18,9 @@ const REVISION_STEP_FACTOR: f64 = 0.5;
 impl<'s> World<'s> {
     /// The morning: stages whose clock has run out are judged, stages that are due open, until nothing is left to do.
     pub(crate) fn advance_stage_clocks(&mut self) {
+        if std::mem::take(&mut self.seats.have_changed_hands) {
+            self.update_electorates();
+        }
         loop {
             let opened = self.open_due_stages();
             self.close_funding_rounds();
@@ -102,11 +105,19 @@ impl<'s> World<'s> {
         if let Some(memory) = stage.mechanism.remember(&facts) {
             facts.memory = memory;
         }
-        let (ending, memory) = (stage.ending(&facts), facts.memory);
+        let ending = stage.ending(&facts).or_else(|| self.has_nobody_to_meet(slot).then_some(Ending::Lapse));
+        let memory = facts.memory;
         self.store_rule_memory(stage, slot, memory);
         if let Some(ending) = ending {
             self.end_stage(slot, ending, next);
         }
+    }
+
+    /// Returns whether a stage waits for a meeting of a body whose members all stand aside.
+    fn has_nobody_to_meet(&self, slot: Slot) -> bool {
+        let (state, seats) = (self.stage_state(slot), &self.seats);
+        let is_empty = state.electorate.seats == 0 && self.stage(slot).at_meeting;
+        is_empty && seats.row(state.row).electorate.seats > 0 && !seats.have_changed_hands
     }
 
     /// What the rule may know of an open stage.

@@ -8,7 +8,8 @@ use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
 use crate::world::money::stakes::StakeTarget;
 use folkmoot_base::rules::route::Stage;
 use folkmoot_base::rules::{Asks, Mechanism};
-use folkmoot_base::units::{GroupId, ProposalId, StageId};
+use folkmoot_base::units::{GroupId, PartyId, ProposalId, StageId};
+use std::ops::Range;
 
 impl World<'_> {
     /// Opens a stage this morning.
@@ -57,14 +58,33 @@ impl World<'_> {
                 self.keep_selected(slot, drawn.is_some(), (body, idx), range.clone());
             }
             self.recuse_members(slot, stage, group, range.clone());
-            if let Some(turnout) = self.scenario.groups[group].turnout.filter(|_| has_deadline(stage)) {
-                self.schedule_turnout(slot, group, range, turnout);
-            } else if !stage.at_meeting {
-                self.assign_to_readers(slot, group, range);
-            }
+            self.ask(slot, stage, group, range);
         }
+        self.call_in_deputies(slot, stage, body);
         if stage.at_meeting {
             self.agendas.put_on_agenda(body, slot);
+        }
+    }
+
+    /// Lays a proposal before those members of a group who may act, unless they hear of it at a meeting.
+    #[inline(always)]
+    fn ask(&mut self, slot: Slot, stage: &Stage, group: usize, range: Range<usize>) {
+        if let Some(turnout) = self.scenario.groups[group].turnout.filter(|_| has_deadline(stage)) {
+            self.schedule_turnout(slot, group, range, turnout);
+        } else if !stage.at_meeting {
+            self.assign_to_readers(slot, group, range);
+        }
+    }
+
+    /// Gives one more member a say in a stage that is open. The electorate must be counted anew afterwards.
+    pub(super) fn invite_late(&mut self, slot: Slot, stage: &Stage, party: PartyId) {
+        let (p, group) = (party.idx(), self.parties.group[party.idx()].idx());
+        let readers = &mut self.states[slot.idx()].readers;
+        readers.clear_away(&mut self.reading_queue, party, slot);
+        readers.marks[p].seat(true);
+        self.ask(slot, stage, group, p..p + 1);
+        if self.scenario.groups[group].alone {
+            self.start_reading_today(slot, party);
         }
     }
 

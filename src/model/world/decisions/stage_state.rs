@@ -33,6 +33,8 @@ pub(in crate::world) struct StageState {
     pub stopped: Tick,
     pub touched: bool,
     pub tabled: bool,
+    /// Whether deputies decide, because all members of the body stand aside.
+    pub has_deputies: bool,
     /// Whether it would take the place of what is in force.
     pub for_hat: bool,
     /// Whether ballots are counted by group.
@@ -60,7 +62,7 @@ pub(in crate::world) struct StageState {
     pub objections: Side,
     pub pending: Side,
     pub groups: Vec<GroupFacts>,
-    /// What each party weighed when it opened: what is bought or lost later counts from the next stage on.
+    /// What each party weighed when it opened, or when its electorate last changed.
     pub weight: Arc<WeightTable>,
     /// By group: its run of seats in the body; [`NO_SEAT_RUN`] without one.
     pub run_of: Vec<u32>,
@@ -123,10 +125,15 @@ impl StageState {
     fn empty(weight: Arc<WeightTable>, run_of: Vec<u32>) -> StageState {
         with_defaults!(StageState {
             stage: StageId(0), closes: Tick::NEVER, latest: Tick::NEVER, only_no_from: Tick::NEVER, weight, run_of;
-            row, live, opened, stopped, touched, tabled, for_hat, by_group, takes_vetoes, chosen, ballots, claim, memory,
+            row, live, opened, stopped, touched, tabled, has_deputies, for_hat, by_group, takes_vetoes, chosen, ballots, claim, memory,
             accusers, took_part,
             electorate, count, own_ballots, objections, pending, groups, mandates, expected
         })
+    }
+
+    /// Returns how many of the first seats of its body can take part.
+    pub fn n_seats(&self, seats: &Seats) -> u32 {
+        if self.has_deputies { u32::MAX } else { seats.row(self.row).seats }
     }
 
     /// Whether a party is silent and another speaks for it.

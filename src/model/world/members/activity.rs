@@ -52,11 +52,10 @@ impl World<'_> {
     pub(in crate::world) fn note_attendance(&mut self, body: BodyId, subject: Key) {
         let rules = &self.scenario.bodies[body.idx()];
         let Some(meets) = rules.meets.as_ref().filter(|_| rules.eligibility.inactive.is_some()) else { return };
-        let musters = self.adversary.musters_at(body);
         self.note_presence(body, |world, party| {
             let attendance = world.scenario.groups[world.parties.group[party.idx()].idx()].attendance(rules, meets);
             let comes = world.uniform_draw(party, Purpose::Attendance, subject) < attendance.value();
-            Some(comes || musters && world.parties.bought[party.idx()])
+            Some(comes || world.is_paid_to_attend(party, body))
         });
     }
 

@@ -38,6 +38,8 @@ pub struct Seats {
     version: u64,
     /// By body and seat: whether it is empty; no entries where all are held.
     is_vacant: Vec<Vec<bool>>,
+    /// Whether open stages have yet to learn of a change in who holds a seat.
+    pub(in crate::world) have_changed_hands: bool,
 }
 
 impl Seats {
@@ -186,6 +188,11 @@ impl Seats {
     /// What parties weigh in a row, now; `None`: where nobody is asked.
     pub(in crate::world) fn weights(&self, row: Option<usize>) -> Arc<WeightTable> {
         row.map_or_else(|| self.snapshots.nothing(), |row| Arc::clone(self.snapshots.get(self.stage_rows[row].weight_table_idx)))
+    }
+
+    /// One vote for each party.
+    pub(in crate::world) fn equal_weights(&mut self, n_parties: usize) -> Arc<WeightTable> {
+        self.snapshots.equal(n_parties)
     }
 
     /// Changes whenever anybody's weight may have changed.

@@ -3,6 +3,7 @@
 use crate::event::Event;
 use crate::scenario::Eligibility;
 use crate::world::World;
+use crate::world::attention::readers::StageAction;
 use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
 use folkmoot_base::units::{BodyId, PartyId, Tick};
 
@@ -21,6 +22,7 @@ impl World<'_> {
         self.seat_deputies();
         self.recount_delegated_votes();
         self.seats.rebuild_stage_rows(self.scenario, &self.parties);
+        self.seats.have_changed_hands = true;
         self.hand_over_proposals(morning);
     }
 
@@ -68,7 +70,8 @@ impl World<'_> {
         }
     }
 
-    /// Open stages no longer wait for a party: those of the proposals of which this is true. Ballots that it has cast stay.
+    /// Open stages no longer wait for a party: those of the proposals of which this is true. Ballots that it has cast stay
+    /// until the morning, and for good in a stage with a record date.
     pub(in crate::world) fn withdraw_from_open_stages(&mut self, party: PartyId, applies: impl Fn(&ProposalState) -> bool) {
         let World { open_proposals, states, reading_queue, parties, .. } = self;
         for slot in open_proposals.open() {
@@ -85,26 +88,37 @@ impl World<'_> {
     fn hand_over_proposals(&mut self, morning: Tick) {
         for at in (0..self.open_proposals.open().len()).rev() {
             let slot = self.open_proposals.open()[at];
-            if !self.stage_state(slot).live || !(self.has_decider_changed(slot) || self.has_lost_its_members(slot)) {
+            if !self.stage_state(slot).live || !self.must_reopen(slot) {
                 continue;
             }
             self.stop_proposal_reading(slot, morning);
+            self.objections.dismiss(slot);
+            self.release_bonds(slot, None, true);
             self.save_reading_progress(slot);
             let state = &mut self.states[slot.idx()];
             state.stage_state.live = false;
+            state.readers.act.fill(StageAction::None);
             let (proposal, stage) = (state.proposal, state.stage_state.stage);
             // In front of all that waits for the same office.
             self.stage_queues.rejoin_in_front(proposal, stage, morning);
         }
     }
 
-    /// Whether nobody is left who was asked in an open stage, although members have since become active or eligible.
+    fn must_reopen(&self, slot: Slot) -> bool {
+        match self.stage_state(slot).has_deputies {
+            true => self.have_deputies_changed(slot),
+            false => self.has_decider_changed(slot) || self.has_lost_its_members(slot),
+        }
+    }
+
+    /// Whether a stage waits for a panel, or the holders of a record date, of whom nobody is left, although the body has members.
     fn has_lost_its_members(&self, slot: Slot) -> bool {
-        let (state, row) = (self.stage_state(slot), self.seats.row(self.stage_state(slot).row));
-        let Some(Eligibility { among, inactive, .. }) = row.body.map(|body| &self.scenario.bodies[body.idx()].eligibility) else {
-            return false;
-        };
-        (inactive.is_some() || !among.is_empty()) && state.electorate.seats == 0 && row.electorate.seats > 0
+        let (stage, state) = (self.stage(slot), &self.states[slot.idx()]);
+        let row = self.seats.row(state.stage_state.row);
+        let is_fixed = |body| self.scenario.panel(stage, state.round).is_some() || !self.scenario.follows_seats(stage, body);
+        let is_gone = || !self.seats.holders(state.stage_state.row, &self.parties.active).any(|(_, party, _)| state.seats(party));
+        let waits = |body: BodyId| stage.at_meeting || self.scenario.bodies[body.idx()].eligibility.inactive.is_some();
+        row.electorate.seats > 0 && row.body.is_some_and(|body| waits(body) && is_fixed(body)) && is_gone()
     }
 
     /// Whether one decides alone in an open stage, and that is no longer whoever was asked.

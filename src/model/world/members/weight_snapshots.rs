@@ -53,6 +53,8 @@ pub(in crate::world) struct WeightSnapshots {
     draft: WeightTable,
     /// What those weigh who were never asked.
     empty_table: Arc<WeightTable>,
+    /// Filled when it is first needed.
+    equal_table: Arc<WeightTable>,
 }
 
 impl WeightSnapshots {
@@ -71,6 +73,14 @@ impl WeightSnapshots {
     /// No weights, for proposals that nobody acts on.
     pub fn nothing(&self) -> Arc<WeightTable> {
         Arc::clone(&self.empty_table)
+    }
+
+    /// One vote for each party.
+    pub fn equal(&mut self, n_parties: usize) -> Arc<WeightTable> {
+        if self.equal_table.weights.len() < n_parties {
+            self.equal_table = Arc::new(WeightTable { first_party: 0, weights: vec![Weight::ONE; n_parties] });
+        }
+        Arc::clone(&self.equal_table)
     }
 
     /// New weights, to be filled in: those in these runs of seats weigh nothing so far.

@@ -1,0 +1,224 @@
+//! Who counts in an open stage when seats change hands, who stands aside, and who comes to a meeting for the adversary.
+
+use crate::accountability::{Edit, Run, edited, runs, try_edited};
+use folkmoot::event::{Ballot, Event, Outcome};
+use folkmoot::rules::Ending;
+use folkmoot::units::{PartyId, ProposalId};
+
+/// Two of three must sign. One signs everything at once, and is sent away on day 20.
+const SAFE: &str = r#"
+schema = 1
+question = "Whose signature counts?"
+horizon = "60 days"
+[people.quick]
+archetype = "domain_expert"
+count = 1
+seats = ["safe"]
+exit_threshold = -999
+attention = 20
+tokens = 1
+[people.slow]
+archetype = "domain_expert"
+count = 2
+seats = ["safe"]
+exit_threshold = -999
+attention = 0.05
+alone = true
+tokens = 1
+[people.staff]
+archetype = "domain_expert"
+count = 1
+seats = ["office"]
+exit_threshold = -999
+pledge = 10_000_000
+[bodies.safe]
+kind = "council"
+[bodies.office]
+kind = "council"
+[proposals.bills]
+body = "office"
+kind = "payments"
+pays = "at_once"
+arrivals = "1 per day"
+merit = 3
+size = 1_000
+[[decisions.payments.route]]
+council = { body = "safe", approvals = 2 }
+[changes.removed]
+at = "20 days"
+does = [{ leaves = { group = "quick" } }]
+"#;
+
+/// Five directors, who are all replaced on day 100. The host's two employees and a signing officer with a deputy are appointed.
+const ASSOCIATION: &str = r#"
+schema = 1
+question = "Who decides waiting business?"
+horizon = "190 days"
+[people.officer]
+archetype = "domain_expert"
+count = 1
+seats = ["signer", "committee"]
+exit_threshold = -999
+[people.vice]
+archetype = "domain_expert"
+count = 1
+seats = ["signer", "vice", "committee"]
+exit_threshold = -999
+[people.host]
+archetype = "domain_expert"
+count = 2
+seats = ["committee"]
+exit_threshold = -999
+[people.members]
+archetype = "community_representative"
+count = 10
+seats = ["members", "board"]
+exit_threshold = -999
+pledge = 100_000
+attention = 0.05
+[bodies.members]
+kind = "stakeholder_group"
+[bodies.board]
+kind = "council"
+meets = { every = "60 days" }
+elected = { by = "members", seats = 5, term = "100 days", terms = 1, ballot = "block" }
+[bodies.committee]
+kind = "council"
+meets = { every = "30 days" }
+[bodies.vice]
+kind = "council"
+[bodies.signer]
+kind = "council"
+[proposals.policies]
+body = "signer"
+kind = "policy"
+arrivals = "2 per week"
+merit = 3
+size = 0
+[[decisions.policy.route]]
+vote = { body = "board" }
+"#;
+
+const ROUTE: &str = "decisions.policy.route";
+
+fn voters(run: &Run, proposal: ProposalId) -> Vec<(u32, PartyId)> {
+    run.find(|event| if let Event::Voted(party, on, _) = event { (on == proposal).then_some(party) } else { None })
+}
+
+/// Proposals that pass after day 20 with fewer than two ballots in favour from those who stayed.
+fn n_passed_by_the_former_signer(edits: &[Edit]) -> usize {
+    let count = |run: Run| {
+        let passed =
+            run.find(|event| if let Event::StageEnded(proposal, _, Ending::Pass) = event { Some(proposal) } else { None });
+        let n_sitting = |proposal| {
+            run.days(
+                |event| matches!(event, Event::Voted(party, on, Ballot::Yes) if on == proposal && run.group(party) == "slow"),
+            )
+            .len()
+        };
+        assert!(passed.iter().any(|(day, _)| *day > 20));
+        passed.iter().filter(|(day, proposal)| *day > 20 && n_sitting(*proposal) < 2).count()
+    };
+    runs(&edited(SAFE, edits), 3).map(count).sum()
+}
+
+#[test]
+fn the_approval_of_a_former_signer_lapses_unless_the_council_keeps_it() {
+    assert_eq!(n_passed_by_the_former_signer(&[]), 0);
+    assert!(n_passed_by_the_former_signer(&[("decisions.payments.route.council.council.keeps_approvals", "true")]) > 10);
+}
+
+#[test]
+fn a_token_vote_keeps_its_record_date() {
+    let scenario =
+        edited(SAFE, &[("decisions.payments.route", "[{ vote = { body = 'safe', weight = 'tokens', period = '9 days' } }]")]);
+    let run = Run::of(&scenario, 0);
+    assert_eq!(run.days(|event| matches!(event, Event::BallotLapsed(..))).len(), 0);
+    let ended = run.find(|event| if let Event::TookPart(_, _, entitled) = event { Some(entitled) } else { None });
+    assert!(ended.iter().any(|(day, entitled)| *day > 21 && *entitled == 3), "{ended:?}");
+}
+
+#[test]
+fn a_new_board_decides_what_the_old_one_left_and_the_old_one_no_longer_acts() {
+    for stage in [
+        "{ vote = { body = 'board' } }",
+        "{ consent = { body = 'board' } }",
+        "{ council = { body = 'board', approvals = 3 } }",
+        "{ council = { body = 'board', approvals = 3 }, at = 'any_day' }",
+        "{ vote = { body = 'board', period = '40 days' } }",
+    ] {
+        for alone in ["true", "false"] {
+            let scenario = edited(ASSOCIATION, &[(ROUTE, &format!("[{stage}]")), ("people.members.alone", alone)]);
+            let run = Run::of(&scenario, 0);
+            let elected = run.find(|event| if let Event::Elected(party, _) = event { Some(party) } else { None });
+            let submitted = run.find(|event| if let Event::Submitted(proposal) = event { Some(proposal) } else { None });
+            let waiting = submitted.iter().filter(|(day, _)| *day < 100);
+            let late = Vec::from_iter(waiting.flat_map(|(_, proposal)| voters(&run, *proposal)).filter(|(day, _)| *day >= 100));
+            assert!(late.len() > 5, "{stage}: {late:?}");
+            assert!(late.iter().all(|(_, party)| elected.contains(&(100, *party))), "{stage}: {late:?}");
+            let outcomes = run.world().proposals().outcome();
+            let is_open = |(day, proposal): &(u32, ProposalId)| *day < 100 && outcomes[proposal.idx()].is_none();
+            assert!(stage.contains("any_day") || !submitted.iter().any(is_open), "{stage}");
+        }
+    }
+}
+
+#[test]
+fn a_recused_group_has_no_say() {
+    let groups = |recuse: &str| {
+        let scenario = edited(ASSOCIATION, &[(ROUTE, &format!("[{{ vote = {{ body = 'committee' }}, recuse = {recuse} }}]"))]);
+        let run = Run::of(&scenario, 0);
+        let mut all = Vec::from_iter(voters(&run, ProposalId(0)).iter().map(|(_, party)| run.group(*party).to_owned()));
+        all.dedup();
+        all
+    };
+    assert_eq!(groups("{ group = 'host' }"), ["officer", "vice"]);
+    assert_eq!(groups("[{ group = 'vice' }, { group = 'officer' }]"), ["host"]);
+    assert_eq!(groups("['proposer', { group = 'host' }]").len(), 1);
+    let error = try_edited(ASSOCIATION, &[(ROUTE, "[{ vote = { body = 'committee' }, recuse = { group = 'hots' } }]")]).map(drop);
+    assert!(error.as_ref().is_err_and(|error| error.contains("`host`")), "{error:?}");
+}
+
+#[test]
+fn a_meeting_from_which_all_stand_aside_lets_the_proposal_lapse() {
+    let route = "[{ vote = { body = 'committee' }, recuse = [{ group = 'officer' }, { group = 'vice' }, 'proposer'] }]";
+    let scenario = edited(ASSOCIATION, &[(ROUTE, route), ("people.host.seats", "['members']")]);
+    let run = Run::of(&scenario, 0);
+    assert_eq!(run.decided(Outcome::Lapsed).len(), run.world().proposals().outcome().len());
+}
+
+#[test]
+fn a_deputy_decides_where_the_holder_stands_aside() {
+    let route = (ROUTE, "[{ executive = { body = 'signer' }, recuse = 'proposer' }]");
+    let deciders = |edits: &[Edit]| {
+        let scenario = edited(ASSOCIATION, edits);
+        let run = Run::of(&scenario, 0);
+        let ballots = run.find(|event| if let Event::Voted(party, proposal, _) = event { Some((party, proposal)) } else { None });
+        let own = ballots.iter().filter(|(_, (_, proposal))| run.group(run.proposer(*proposal)) == "officer");
+        Vec::from_iter(own.map(|(_, (party, _))| run.group(*party).to_owned()))
+    };
+    assert_eq!(deciders(&[route]), [""; 0]);
+    let with_deputy = deciders(&[route, ("bodies.signer.deputy", "'vice'")]);
+    assert!(with_deputy.len() > 10 && with_deputy.iter().all(|group| group == "vice"), "{with_deputy:?}");
+}
+
+#[test]
+fn insiders_attend_the_meetings_that_matter_to_their_plan() {
+    let n_insiders_voting = |plan: &str, is_theft: bool| {
+        let edits = [
+            ("bodies.members.meets", "{ every = '60 days', attendance = '10%' }"),
+            (ROUTE, "[{ vote = { body = 'members' } }]"),
+            ("decisions.operational", "{ route = [{ vote = { body = 'members' } }] }"),
+            ("adversary", &format!("{{ insiders = {{ group = 'members', seats = 4 }}, plan = [{plan}] }}")),
+            ("captured.drained_above", "'10%'"),
+        ];
+        let scenario = edited(ASSOCIATION, &edits);
+        let count = |run: Run| {
+            let first = run.world().proposals().adversary().iter().position(|is_own| *is_own == is_theft).expect("there is one");
+            voters(&run, ProposalId::at(first)).iter().filter(|(_, party)| run.is_insider(*party)).count()
+        };
+        Vec::from_iter(runs(&scenario, 4).map(count))
+    };
+    assert_eq!(n_insiders_voting("{ self_deal = { sum = 1_000, diverted = '100%', every = '1 year' } }", true), [4; 4]);
+    assert_eq!(n_insiders_voting("{ obstruct = {} }", false), [4; 4]);
+}
