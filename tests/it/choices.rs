@@ -205,10 +205,10 @@ fn chosen(ballot: &str) -> (u32, u32) {
 
 #[test]
 fn what_nobody_puts_first_wins_no_run_off() {
-    let (chosen_by_run_off, none) = chosen("ranked");
-    assert!(chosen_by_run_off > 150 && none == 0, "{none} of {chosen_by_run_off}");
-    let (_, revived) = chosen("ranked_snapshot");
-    assert!(revived > 0, "by Snapshot's count some do");
+    for ballot in ["ranked", "ranked_snapshot"] {
+        let (n_chosen, nobodys_first) = chosen(ballot);
+        assert!(n_chosen > 150 && nobodys_first == 0, "{ballot}: {nobodys_first} of {n_chosen}");
+    }
 }
 
 #[test]

@@ -85,8 +85,8 @@ pub enum Form {
     /// and its ballots go to their next remaining choice. In a tie, the one with fewer votes in earlier rounds is eliminated,
     /// then the newest. Each further winner is found by a recount without the earlier winners.
     Ranked,
-    /// Ranked ballots, counted as Snapshot does: a proposal with no first preferences is not eliminated, so it can return and
-    /// win. In a tie, the oldest is eliminated.
+    /// Ranked ballots, counted as Snapshot does: as `ranked`, but counting stops when two are left, of two that are last the
+    /// oldest is eliminated, and "none of these" can be eliminated too.
     RankedSnapshot,
     /// Score voting: a ballot gives each proposal up to ten points, and the totals are compared.
     Score,
@@ -386,9 +386,7 @@ impl Form {
             Form::Single => Prose::of("each ballot names one"),
             Form::Approval => Prose::of("each ballot names any number of them, and counts in full for each"),
             Form::Ranked => ranked.and("of two that are last, the one that was behind earlier drops out, or else the newer"),
-            Form::RankedSnapshot => {
-                ranked.and("of two that are last, the older drops out; one that is nobody's first choice stays in")
-            }
+            Form::RankedSnapshot => ranked.and("of two that are last, the older drops out; counting stops when two are left"),
             Form::Score => Prose::of(format!("a ballot gives each of them up to {TOP} points, which count as votes")),
             Form::Weighted => spread,
             Form::Quadratic => spread.and("what it gives to a proposal counts by its square root"),

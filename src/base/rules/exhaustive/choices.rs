@@ -83,7 +83,7 @@ fn whatever_ballots_say_a_choice_keeps_its_word() {
 /// All orders of four proposals on three ballots of which none has half the votes, so that somebody must go.
 #[test]
 fn who_wins_a_run_off_is_first_on_a_ballot_and_not_beaten_by_all_others() {
-    let (mut slate, mut revived) = (Slate::default(), 0);
+    let (mut slate, mut n_differing) = (Slate::default(), 0);
     let is_complete = |ballot: &Vec<Mark>| ballot.iter().all(|mark| *mark != Mark::PassedOver);
     let all: Vec<Vec<Mark>> = sayings(Form::Ranked, 4).into_iter().filter(is_complete).collect();
     let all = &all[..];
@@ -102,9 +102,10 @@ fn who_wins_a_run_off_is_first_on_a_ballot_and_not_beaten_by_all_others() {
             2 * prefer.map(|(_, votes)| votes).sum::<u64>() > votes.iter().sum::<u64>()
         };
         assert!(is_first(wins) && (0..4).any(beats), "{wins} wins {votes:?}: {ballots:?}");
-        revived += u32::from(!is_first(by_snapshot));
+        assert!(is_first(by_snapshot), "{by_snapshot} wins {votes:?}: {ballots:?}");
+        n_differing += u32::from(wins != by_snapshot);
     }
-    assert!(revived > 0, "by Snapshot's count one wins that nobody puts first");
+    assert!(n_differing > 0, "Snapshot breaks ties in its own way");
 }
 
 #[test]

@@ -15,9 +15,9 @@ pub fn add_up<'b>(ballots: impl Iterator<Item = (&'b [usize], u128)>, votes: &mu
 }
 
 /// Counts in rounds: a ballot counts for the first of its choices that is left, and for none once they are all gone. Counting
-/// stops when one has more than half, or when fewer than three have any; else the lowest is dropped, of equal ones the first in
-/// number. A choice that is first on no ballot takes no part in the round, so it is not dropped and may come back: that is where this
-/// is no [instant run-off](super::run_off).
+/// stops when one has more than half, or when fewer than three are left; else the lowest is dropped, of equal ones the first in
+/// number. A choice that is first on no ballot has 0 votes, so it goes first. An [instant run-off](super::run_off) breaks ties
+/// otherwise, and goes on until one is left.
 ///
 /// * `ballots`: choices, numbered from 1 and best first, and power.
 /// * `dropped`: by choice, those that are out from the beginning; then, all that are out in the end.
@@ -28,11 +28,11 @@ pub fn add_up<'b>(ballots: impl Iterator<Item = (&'b [usize], u128)>, votes: &mu
 pub fn last_round<'b>(ballots: impl Iterator<Item = (&'b [usize], u128)> + Clone, dropped: &mut [bool], votes: &mut [u128]) {
     loop {
         count_first_choices(ballots.clone(), dropped, votes);
-        let taking_part = || votes.iter().enumerate().filter(|(_, votes)| **votes > 0);
+        let standing = || votes.iter().enumerate().filter(|(choice, _)| !dropped[*choice]);
         let all = votes.iter().copied().fold(0, u128::saturating_add);
         let top = votes.iter().copied().max().unwrap_or(0);
-        match taking_part().min_by_key(|(choice, votes)| (**votes, *choice)) {
-            Some((lowest, _)) if top <= all / 2 && taking_part().count() >= 3 => dropped[lowest] = true,
+        match standing().min_by_key(|(choice, votes)| (**votes, *choice)) {
+            Some((lowest, _)) if top <= all / 2 && standing().count() >= 3 => dropped[lowest] = true,
             Some(_) | None => return,
         }
     }
@@ -58,9 +58,12 @@ mod tests {
     }
 
     #[test]
-    fn a_choice_that_is_first_nowhere_may_come_back() {
-        let (ballots, mut votes) = ([(&[1, 2, 3, 4][..], 5), (&[2, 1, 3, 4], 4), (&[3, 4, 2, 1], 3)], [0; 4]);
-        last_round(ballots.into_iter(), &mut [false; 4], &mut votes);
-        assert_eq!(votes, [5, 7, 0, 0]);
+    fn a_choice_that_is_first_nowhere_goes_first_and_stays_out() {
+        for (powers, expected) in [([1, 1, 1], [0, 2, 1, 0]), ([4, 3, 2], [6, 3, 0, 0])] {
+            let rankings = [&[1, 4, 2, 3][..], &[2, 4, 1, 3], &[3, 4, 1, 2]];
+            let mut votes = [0; 4];
+            last_round(rankings.into_iter().zip(powers), &mut [false; 4], &mut votes);
+            assert_eq!(votes, expected, "{powers:?}");
+        }
     }
 }
