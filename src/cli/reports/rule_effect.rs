@@ -32,16 +32,16 @@ type SideEffect = (&'static str, &'static str, f64, [&'static str; 2]);
 /// The costs of sanctions, audits and instalments, which are stated where those are in use.
 const CONTROL_COSTS: [SideEffect; 4] = [
     (
-        "dismissed_honest",
-        "the honest members dismissed",
+        "dismissed_innocent",
+        "the innocent members dismissed",
         1.0,
-        ["Dismissals of honest members fall by # a run.", "Dismissals of honest members rise by # a run."],
+        ["Dismissals of innocent members fall by # a run.", "Dismissals of innocent members rise by # a run."],
     ),
     (
-        "suspended_days_honest",
-        "the suspension of honest members",
+        "suspended_days_innocent",
+        "the suspension of innocent members",
         1.0,
-        ["Honest members are suspended for # days less in all.", "Honest members are suspended for # days more in all."],
+        ["Innocent members are suspended for # days less in all.", "Innocent members are suspended for # days more in all."],
     ),
     ("control_cost", "the cost of audits", 1.0, ["Audits cost # less.", "Audits cost # more."]),
     (

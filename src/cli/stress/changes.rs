@@ -113,9 +113,9 @@ impl Renderer<'_> {
         {
             let Some(burden) = burden else { continue };
             let [suspended, dismissed] =
-                [burden.suspended_days_honest, burden.dismissed_honest].map(|one| one.filter(|one| one.mean > 0.0));
-            let suspended = suspended.map(|time| format!("honest members are suspended for {} in all", days(Some(time))));
-            let dismissed = dismissed.map(|n| format!("{} honest members are dismissed", short(n.mean)));
+                [burden.suspended_days_innocent, burden.dismissed_innocent].map(|one| one.filter(|one| one.mean > 0.0));
+            let suspended = suspended.map(|time| format!("innocent members are suspended for {} in all", days(Some(time))));
+            let dismissed = dismissed.map(|n| format!("{} innocent members are dismissed", short(n.mean)));
             let both: Vec<String> = suspended.into_iter().chain(dismissed).collect();
             if !both.is_empty() {
                 text += &format!(" {when}, {} on average.", both.join(" and "));

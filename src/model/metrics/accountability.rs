@@ -12,6 +12,8 @@ pub(super) struct SanctionsRecord {
     n_dismissed: u32,
     n_dismissed_honest: u32,
     suspended_honest_ticks: u64,
+    n_dismissed_innocent: u32,
+    suspended_innocent_ticks: u64,
     n_discoveries: u32,
     undiscovered_ticks: u64,
     stopped: Money,
@@ -25,10 +27,11 @@ impl SanctionsRecord {
         match *event {
             Event::Cancelled(proposal, _) => self.stopped += table.diverted()[proposal.idx()] - table.stolen()[proposal.idx()],
             Event::Audited(fee) => self.audit_fees.0 = self.audit_fees.0.saturating_add(fee.0),
-            Event::Charged(..) if counts => self.n_cases += 1,
+            Event::Charged(..) | Event::Complaint(_, None) if counts => self.n_cases += 1,
             Event::Left(party, Reason::Dismissed, _) if counts => {
                 self.n_dismissed += 1;
                 self.n_dismissed_honest += u32::from(!world.is_guilty(party));
+                self.n_dismissed_innocent += u32::from(world.is_innocent(party));
             }
             Event::Discovered(proposal) if counts => {
                 self.n_discoveries += 1;
@@ -40,7 +43,10 @@ impl SanctionsRecord {
 
     /// Takes in the state after a tick.
     pub fn observe(&mut self, world: &World) {
-        self.suspended_honest_ticks += world.suspended_members().filter(|party| !world.is_guilty(*party)).count() as u64;
+        for party in world.suspended_members() {
+            self.suspended_honest_ticks += u64::from(!world.is_guilty(party));
+            self.suspended_innocent_ticks += u64::from(world.is_innocent(party));
+        }
     }
 }
 
@@ -100,7 +106,8 @@ pub const METRICS: &[Metric] = &[
         id: "cases",
         name: "disciplinary cases",
         unit: Unit::Count,
-        definition: "Number of cases opened against members.",
+        definition: "Number of cases opened against members, over a theft, an accusation or a complaint. Motions to remove a \
+            member from a body are not counted.",
         value: Value::OfRun(|r| Some(r.sanctions.n_cases.into())),
         ..METRIC_DEFAULTS
     },
@@ -108,7 +115,7 @@ pub const METRICS: &[Metric] = &[
         id: "dismissed",
         name: "members dismissed",
         unit: Unit::Count,
-        definition: "Number of members dismissed as a sanction, honest or not.",
+        definition: "Number of members dismissed as a sanction, honest or not. Removals from a body are not counted.",
         value: Value::OfRun(|r| Some(r.sanctions.n_dismissed.into())),
         ..METRIC_DEFAULTS
     },
@@ -117,7 +124,7 @@ pub const METRICS: &[Metric] = &[
         name: "honest members dismissed",
         unit: Unit::Count,
         better: Better::Down,
-        definition: "Number of dismissed members who were neither insiders nor exposed thieves.",
+        definition: "Number of dismissed members who were neither insiders nor exposed thieves, even if a complaint was true.",
         value: Value::OfRun(|r| Some(r.sanctions.n_dismissed_honest.into())),
         ..METRIC_DEFAULTS
     },
@@ -126,8 +133,32 @@ pub const METRICS: &[Metric] = &[
         name: "suspension of honest members",
         unit: Unit::Days,
         better: Better::Down,
-        definition: "Days of suspension, summed over the members who were neither insiders nor exposed thieves.",
+        definition: "Days of suspension, summed over the members who were neither insiders nor exposed thieves, even if a \
+            complaint was true.",
         value: Value::OfRun(|r| Some(r.sanctions.suspended_honest_ticks as f64 * r.scenario.clock.days_per_tick())),
+        ..METRIC_DEFAULTS
+    },
+];
+
+/// The sanctions that fell on members who had done no wrong.
+pub const WRONGFUL_SANCTIONS: &[Metric] = &[
+    Metric {
+        id: "dismissed_innocent",
+        name: "innocent members dismissed",
+        unit: Unit::Count,
+        better: Better::Down,
+        definition: "Number of dismissed members who were neither insiders, exposed thieves nor the subject of a true complaint.",
+        value: Value::OfRun(|r| Some(r.sanctions.n_dismissed_innocent.into())),
+        ..METRIC_DEFAULTS
+    },
+    Metric {
+        id: "suspended_days_innocent",
+        name: "suspension of innocent members",
+        unit: Unit::Days,
+        better: Better::Down,
+        definition: "Days of suspension, summed over the members who were neither insiders, exposed thieves nor the subject of a \
+            true complaint.",
+        value: Value::OfRun(|r| Some(r.sanctions.suspended_innocent_ticks as f64 * r.scenario.clock.days_per_tick())),
         ..METRIC_DEFAULTS
     },
 ];

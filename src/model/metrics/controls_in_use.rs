@@ -18,8 +18,8 @@ pub fn control_metrics<'s>(scenarios: impl IntoIterator<Item = &'s Scenario>) ->
     }
     let candidates = [
         (NET_LOSS, has_any),
-        ("dismissed_honest", dismisses),
-        ("suspended_days_honest", suspends),
+        ("dismissed_innocent", dismisses),
+        ("suspended_days_innocent", suspends),
         ("control_cost", audits),
         ("delivery_delay_median_days", has_any),
     ];

@@ -277,6 +277,7 @@ pub fn all() -> impl Iterator<Item = &'static Metric> {
         power_measures::METRICS,
         funding::METRICS,
         quorum::METRICS,
+        accountability::WRONGFUL_SANCTIONS,
     ]
     .into_iter()
     .flatten()

@@ -24,7 +24,7 @@ pub(super) struct CaseLog {
 impl CaseLog {
     /// Takes in an event, and returns the proposal or motion whose story it belongs to.
     pub fn record(&mut self, world: &World, event: &Event) -> Option<ProposalId> {
-        if is_sanction(event) || matches!(event, Event::Recovered(..) | Event::Cancelled(..)) {
+        if is_sanction(event) || matches!(event, Event::Recovered(..) | Event::Cancelled(..) | Event::Complaint(_, None)) {
             self.events.push(*event);
         }
         match *event {

@@ -10,8 +10,8 @@ use folkmoot_base::format;
 
 /// A cost: its metric, its label and unit in the table, the smallest difference that counts, and the words for that drawback.
 const COSTS: [(&str, &str, &str, f64, &str); 4] = [
-    ("dismissed_honest", "Honest people dismissed", "per run", 0.05, "more honest people are dismissed"),
-    ("suspended_days_honest", "Honest people suspended", "days in total", 1.0, "honest people are suspended for longer"),
+    ("dismissed_innocent", "Innocent people dismissed", "per run", 0.05, "more innocent people are dismissed"),
+    ("suspended_days_innocent", "Innocent people suspended", "days in total", 1.0, "innocent people are suspended for longer"),
     ("control_cost", "Cost of audits", "", 1.0, "audits cost more"),
     ("delivery_delay_median_days", "Typical wait until work is done", "", 1.0, "work is done later"),
 ];

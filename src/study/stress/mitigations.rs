@@ -141,11 +141,13 @@ pub struct Burden {
     pub control_cost: Option<Mean>,
     pub dismissed_honest: Option<Mean>,
     pub suspended_days_honest: Option<Mean>,
+    pub dismissed_innocent: Option<Mean>,
+    pub suspended_days_innocent: Option<Mean>,
 }
 
 impl Burden {
     /// The metrics of its fields.
-    pub(super) const METRICS: [&str; 11] = [
+    pub(super) const METRICS: [&str; 13] = [
         "delay_median_censored_days",
         "delay_p90_censored_days",
         "good_blocked_share",
@@ -157,6 +159,8 @@ impl Burden {
         "control_cost",
         "dismissed_honest",
         "suspended_days_honest",
+        "dismissed_innocent",
+        "suspended_days_innocent",
     ];
 
     pub(super) fn of(sample: &Sample) -> Burden {
@@ -173,6 +177,8 @@ impl Burden {
             control_cost: mean("control_cost", Kind::Amount),
             dismissed_honest: mean("dismissed_honest", Kind::Amount),
             suspended_days_honest: mean("suspended_days_honest", Kind::Amount),
+            dismissed_innocent: mean("dismissed_innocent", Kind::Amount),
+            suspended_days_innocent: mean("suspended_days_innocent", Kind::Amount),
         }
     }
 

@@ -165,3 +165,37 @@ fn a_member_who_is_charged_loses_the_say_in_motions_that_are_open() {
     assert!(charged[0] < charged[1] && charged[1] < 199);
     assert_eq!(run.days(|event| matches!(event, Event::Voted(..))).len(), 2 * 3);
 }
+
+#[test]
+fn a_complaint_opens_a_case_and_only_a_false_one_wrongs_the_accused() {
+    let complaints = [("sanctions.complaints", "{ rate = '1 per 2 years' }"), NO_HONEST_WORK];
+    for (sanction, honest, innocent) in [
+        (AT_ONCE, "dismissed_honest", "dismissed_innocent"),
+        (("sanctions.dismiss", BY_MOTION), "dismissed_honest", "dismissed_innocent"),
+        (("sanctions.suspend", "'30 days'"), "suspended_days_honest", "suspended_days_innocent"),
+    ] {
+        for (founded, innocent_share) in [("1", 0.0), ("0", 1.0)] {
+            let blind = ("people.trustees.context", "0.1");
+            let scenario = charity(&complaints, &[sanction, blind, ("sanctions.complaints.founded", founded)]);
+            let total = |metric| values(&scenario, metric, 20).iter().sum::<f64>();
+            let n_complaints: usize =
+                runs(&scenario, 20).map(|run| run.days(|event| matches!(event, Event::Complaint(..))).len()).sum();
+            assert!(n_complaints > 0 && total("cases") as usize == n_complaints);
+            assert!(total(honest) > 0.0 || founded == "0", "{sanction:?}");
+            assert!((total(innocent) - innocent_share * total(honest)).abs() < 1e-9, "{sanction:?} {founded}");
+        }
+    }
+}
+
+#[test]
+fn no_shipped_scenario_dismisses_more_members_than_it_opens_cases() {
+    let mut n_dismissed = 0.0;
+    for (path, scenario) in crate::determinism::shipped() {
+        if scenario.warm_up.0 == 0 && folkmoot::metrics::control_metrics([&scenario]).contains(&"dismissed_innocent") {
+            let [dismissed, cases] = ["dismissed", "cases"].map(|metric| values(&scenario, metric, 4));
+            assert!(dismissed.iter().zip(&cases).all(|(dismissed, cases)| dismissed <= cases), "{path}");
+            n_dismissed += dismissed.iter().sum::<f64>();
+        }
+    }
+    assert!(n_dismissed > 0.0);
+}

@@ -36,9 +36,11 @@ pub(in crate::world) struct Cases {
     /// Supporters of undiscovered thefts, each with the level of `inquiry` above which it is charged.
     supporters: Vec<(ProposalId, PartyId, f64)>,
     recoveries: Vec<(Tick, ProposalId, Money)>,
+    /// Those who were dismissed today over a complaint that is true.
+    justly_dismissed: Vec<PartyId>,
 }
 
-reusable!(Cases: open, findings, supporters, recoveries);
+reusable!(Cases: open, findings, supporters, recoveries, justly_dismissed);
 
 impl Cases {
     pub fn is_charged(&self, party: PartyId) -> bool {
@@ -78,6 +80,12 @@ impl World<'_> {
     /// Returns whether a member works for the adversary, or has been found to have stolen. Hidden from agents.
     pub fn is_guilty(&self, party: PartyId) -> bool {
         self.parties.bought[party.idx()] || self.adversary.is_exposed(party)
+    }
+
+    /// Returns whether a member is not guilty, and its open case or today's dismissal rests on no true complaint. Hidden from agents.
+    pub(crate) fn is_innocent(&self, party: PartyId) -> bool {
+        let is_founded = self.cases.open.iter().any(|case| case.accused == party && case.is_founded);
+        !(self.is_guilty(party) || is_founded || self.cases.justly_dismissed.contains(&party))
     }
 
     pub(in crate::world) fn n_suspended_in(&self, group: GroupId) -> usize {
@@ -135,6 +143,7 @@ impl World<'_> {
 
     /// The morning, after all discoveries: suspensions run out, findings open cases, and recovered money arrives.
     pub(crate) fn update_cases(&mut self) {
+        self.cases.justly_dismissed.clear();
         let takes_complaints = self.scenario.organisation.sanctions.as_ref().is_some_and(|rules| rules.complaints.is_some());
         if !self.cases.has_pending() && !takes_complaints {
             return;
@@ -164,7 +173,7 @@ impl World<'_> {
             if !self.parties.active[case.accused.idx()] {
                 self.void_proposals(|_, proposal| Some(proposal) == case.motion);
             } else if verdict(self, &case) == Some(Outcome::Executed) {
-                self.dismiss(case.accused);
+                self.dismiss(case);
             } else {
                 self.events.push(Event::Cleared(case.accused));
                 self.events.extend(case.suspended_until.map(|_| Event::Reinstated(case.accused)));
@@ -211,7 +220,7 @@ impl World<'_> {
         for at in n_before..self.cases.open.len() {
             let accused = self.cases.open[at].accused;
             if sanctions.dismiss == Some(Dismissal::AtOnce) {
-                self.dismiss(accused);
+                self.dismiss(self.cases.open[at]);
             } else if let Some(length) = sanctions.suspend {
                 self.cases.open[at].suspended_until = Some(self.now + length.ticks(self.scenario.clock));
                 self.withdraw_from_open_stages(accused, |_| true);
@@ -254,7 +263,8 @@ impl World<'_> {
         }
     }
 
-    fn dismiss(&mut self, party: PartyId) {
+    fn dismiss(&mut self, Case { accused: party, is_founded, .. }: Case) {
+        self.cases.justly_dismissed.extend(is_founded.then_some(party));
         if self.parties.bought[party.idx()] {
             self.charge_for_dismissal();
         }

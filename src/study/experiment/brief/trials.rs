@@ -46,8 +46,15 @@ pub(super) enum PowerDetail {
 const PAID_IN_METRIC: &str = "money_paid_in";
 
 /// The metrics of recovery and of what controls cost, which every trial measures besides the rows.
-const CONTROL_METRICS: [&str; 5] =
-    ["money_recovered", "control_cost", "dismissed_honest", "suspended_days_honest", "delivery_delay_median_days"];
+const CONTROL_METRICS: [&str; 7] = [
+    "money_recovered",
+    "control_cost",
+    "dismissed_honest",
+    "suspended_days_honest",
+    "delivery_delay_median_days",
+    "dismissed_innocent",
+    "suspended_days_innocent",
+];
 
 /// Runs the trials of a brief, which all measure the wait of the same kind of decision.
 #[derive(Clone)]
