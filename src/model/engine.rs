@@ -145,6 +145,7 @@ impl<'s> Simulation<'s> {
         self.world.run_adversary_turn();
         self.world.update_deadlocks();
         self.run_if(self.world.has_due_ideas(), Self::bring_new_ideas);
+        self.world.reweigh_open_proposals();
         self.world.advance_stage_clocks();
     }
 

@@ -1,6 +1,6 @@
 //! Metrics of decision quality: harmful proposals passed, and good ones stopped.
 //!
-//! Harm and good are judged by the worth at submission, which no agent ever sees.
+//! Harm and good are judged by the worth at submission or at the last revision, which no agent ever sees.
 
 use super::{Better, History, Metric, Record, Topic, Unit, Value};
 use crate::event::Outcome;

@@ -80,6 +80,10 @@ struct Detail {
 /// The metrics that average positions or motivation over every tick.
 const DAILY_MEANS: [&str; 3] = ["purpose_distance", "motivation", "cell_drift"];
 
+fn is_unaffordable(world: &World, proposal: ProposalId) -> bool {
+    world.proposals().payer_stakes()[proposal.idx()] >= 1.0 && !world.proposals().adversary()[proposal.idx()]
+}
+
 impl<'s> Record<'s> {
     /// An empty record for runs of this scenario.
     pub fn new(scenario: &'s Scenario) -> Record<'s> {
@@ -236,7 +240,7 @@ impl<'s> Record<'s> {
                     local: true,
                     intervened: false,
                     is_motion: table.subject()[at].is_some(),
-                    unaffordable: table.stakes()[at] >= 1.0 && !table.adversary()[at],
+                    unaffordable: is_unaffordable(world, proposal),
                     restarted: false,
                 });
             }
@@ -249,6 +253,7 @@ impl<'s> Record<'s> {
             Event::Decided(proposal, outcome) => {
                 let history = &mut self.histories[proposal.idx()];
                 history.outcome = Some(outcome);
+                history.unaffordable = is_unaffordable(world, proposal);
                 history.local = world.proposals().local()[proposal.idx()];
                 let mut closings = world.closings().iter().rev();
                 if history.stopped()
@@ -274,6 +279,7 @@ impl<'s> Record<'s> {
             {
                 self.quorums.take_in(world, event);
             }
+            Event::Revised(proposal) => self.histories[proposal.idx()].worth = world.proposals().worth()[proposal.idx()],
             Event::Restarted(proposal) => self.histories[proposal.idx()].restarted = true,
             Event::Released(proposal, _) => self.record_purchase(world, proposal, now),
             Event::Completed(proposal, _) => self.record_completion(proposal, now),

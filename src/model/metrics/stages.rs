@@ -126,12 +126,20 @@ struct StageVisit {
     entered_at: Tick,
     awaited_body: Option<BodyId>,
     has_pivotal: bool,
+    /// The worth with which it is counted among those that came in.
+    worth: f64,
 }
 
 impl StageCounts {
     /// Those that came in and are not open any more.
     pub fn ended(&self) -> u64 {
         self.passed + self.stopped + self.lapsed
+    }
+
+    fn take_back_entry(&mut self, worth: f64) {
+        self.came_in -= 1;
+        self.came_in_harmful -= u64::from(worth < 0.0);
+        self.came_in_good -= u64::from(worth > 0.0);
     }
 }
 
@@ -186,7 +194,7 @@ impl<'s> StageLedger<'s> {
         if today.0 < world.scenario().warm_up.0 {
             return;
         }
-        let mut closings = world.closings().iter();
+        let mut closings = world.closings().iter().zip(world.closing_worths());
         for event in world.events() {
             match *event {
                 Event::StageOpened(proposal, stage) => self.record_opening(world, proposal, stage, today),
@@ -204,7 +212,7 @@ impl<'s> StageLedger<'s> {
                     }
                 }
                 Event::Voided(proposal) => self.record_voiding(world, proposal, today),
-                Event::Restarted(proposal) => self.forget_entry(world, proposal),
+                Event::Restarted(proposal) => self.forget_entry(proposal),
                 Event::Met(body, _, is_quorate) => {
                     for account in self.statistics.iter_mut().filter(|account| account.agenda_sizes[body.idx()] > 0) {
                         account.counts.meetings += 1;
@@ -247,17 +255,15 @@ impl<'s> StageLedger<'s> {
         count_harmful_and_good([&mut counts.came_in, &mut counts.came_in_harmful, &mut counts.came_in_good], table.worth()[at]);
         let awaited_body = stage.decider.body(source.own_body).filter(|_| stage.at_meeting);
         awaited_body.iter().for_each(|body| agenda_sizes[body.idx()] += 1);
-        self.visits[at] = Some(StageVisit { stage_row, entered_at: today, awaited_body, has_pivotal: false });
+        self.visits[at] =
+            Some(StageVisit { stage_row, entered_at: today, awaited_body, has_pivotal: false, worth: table.worth()[at] });
     }
 
-    fn forget_entry(&mut self, world: &World, proposal: ProposalId) {
+    fn forget_entry(&mut self, proposal: ProposalId) {
         let Some(stay) = self.visits.get_mut(proposal.idx()).and_then(Option::take) else { return };
         let StageStatistics { counts, agenda_sizes, .. } = &mut self.statistics[stay.stage_row];
         stay.awaited_body.iter().for_each(|body| agenda_sizes[body.idx()] -= 1);
-        let worth = world.proposals().worth()[proposal.idx()];
-        counts.came_in -= 1;
-        counts.came_in_harmful -= u64::from(worth < 0.0);
-        counts.came_in_good -= u64::from(worth > 0.0);
+        counts.take_back_entry(stay.worth);
     }
 
     /// A proposal that becomes void inside a stage counts as stopped there.
@@ -270,7 +276,7 @@ impl<'s> StageLedger<'s> {
         count_harmful_and_good(sums, world.proposals().worth()[proposal.idx()]);
     }
 
-    fn record_closing(&mut self, world: &World, closing: &Closing, ending: Ending, today: Tick) {
+    fn record_closing(&mut self, world: &World, (closing, worth): (&Closing, &f64), ending: Ending, today: Tick) {
         let Closing { proposal, count, electorate, usual_turnout, expired, .. } = *closing;
         let Some(stay) = self.visits.get_mut(proposal.idx()).and_then(Option::take) else { return };
         let stage = &world.route_of(proposal)[closing.stage.idx()];
@@ -279,6 +285,9 @@ impl<'s> StageLedger<'s> {
         stay.awaited_body.iter().for_each(|body| agenda_sizes[body.idx()] -= 1);
         *total_ticks += u64::from(today.since(stay.entered_at).0);
         *n_with_pivotal_member += u64::from(stay.has_pivotal);
+        // What is revised on the day on which it comes in has been counted with the worth of the revision.
+        counts.take_back_entry(stay.worth);
+        count_harmful_and_good([&mut counts.came_in, &mut counts.came_in_harmful, &mut counts.came_in_good], *worth);
         let gap = || stage.mechanism.gap(&Facts { count, usual_turnout, ..Facts::all_spoken(electorate) });
         let is_wanted = count.yes.weight > count.no.weight;
         let sums = match ending {
@@ -297,7 +306,7 @@ impl<'s> StageLedger<'s> {
                 [&mut counts.lapsed, &mut counts.lapsed_harmful, &mut counts.lapsed_good]
             }
         };
-        count_harmful_and_good(sums, world.proposals().worth()[proposal.idx()]);
+        count_harmful_and_good(sums, *worth);
     }
 }
 

@@ -48,6 +48,7 @@ fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static st
     match *event {
         Event::KeptBack(source) => vec![("source", json!(scenario.sources[source.idx()].name))],
         Event::Submitted(p) => submission_fields(names, world, p),
+        Event::Revised(p) => vec![("worth", json!(world.proposals().worth()[p.idx()]))],
         Event::StageOpened(p, stage) => {
             let stage = names.stage(world, p, stage);
             vec![("stage", json!(stage.name)), ("body", json!(names.decider(world, p, stage).map(|body| &body.name)))]
@@ -165,7 +166,7 @@ fn submission_fields(names: &Names, world: &World, proposal: ProposalId) -> Vec<
         ("kind", json!(names.scenario.kinds[source.kind.idx()].name)),
         ("proposer", json!(names.party(table.proposer()[at]))),
         ("cost", json!(table.cost()[at].major())),
-        ("worth", json!(table.worth()[at])),
+        ("worth", json!(table.first_worth()[at])),
         ("risk", json!(table.risk()[at])),
         ("adversary", json!(table.adversary()[at])),
         ("would_divert", json!(table.diverted()[at].major())),

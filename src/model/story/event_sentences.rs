@@ -61,7 +61,7 @@ impl Scene<'_> {
             }
             Event::StageEnded(p, stage, how) => self.describe_ending(p, stage, how, &moment.tally),
             Event::Escalated(p, stage) => format!("it is escalated to {}", self.names.stage(self.world, p, stage).name),
-            Event::Revised(_) => "it goes back to its proposer, who concedes half".to_owned(),
+            Event::Revised(p) => self.describe_revision(p),
             Event::Decided(p, outcome) => self.describe_outcome(p, outcome),
             Event::Completed(p, cell) => self.describe_delivery(p, cell),
             Event::Diverted(_, amount) => format!("{} of its money is diverted, unnoticed so far", money(amount)),
@@ -219,11 +219,20 @@ impl Scene<'_> {
         format!("{who} {what} ({name}, {})", self.worth(p))
     }
 
-    /// What nobody inside knows: whether it serves the purpose.
+    /// What nobody inside knows: whether its first draft serves the purpose.
     pub fn worth(&self, p: ProposalId) -> String {
-        let worth = self.world.proposals().worth()[p.idx()];
-        let word = if worth < 0.0 { "harmful" } else { "good" };
-        format!("{word}: worth {worth:.2} on the merit scale")
+        describe_worth(self.world.proposals().first_worth()[p.idx()])
+    }
+
+    /// The same of its latest draft; `None` if no revision has changed that.
+    pub(super) fn revised_worth(&self, p: ProposalId) -> Option<String> {
+        let table = self.world.proposals();
+        Some(describe_worth(table.worth()[p.idx()])).filter(|revised| *revised != self.worth(p))
+    }
+
+    fn describe_revision(&self, p: ProposalId) -> String {
+        let worth = self.revised_worth(p).map_or_else(String::new, |worth| format!(" (now {worth})"));
+        format!("it goes back to its proposer, who concedes half{worth}")
     }
 
     fn describe_ballot(&self, p: ProposalId, stage: Option<StageId>, choice: Ballot, s: &str) -> String {
@@ -320,4 +329,9 @@ fn describe_ruling(who: &str, objections: usize, upheld: bool, (judges, struck):
         (n, _) => format!(" by {}", counted(n, "judge")),
     };
     format!("the {noun} of {who} {are} {ruling}{by}")
+}
+
+fn describe_worth(worth: f64) -> String {
+    let word = if worth < 0.0 { "harmful" } else { "good" };
+    format!("{word}: worth {worth:.2} on the merit scale")
 }

@@ -60,7 +60,7 @@ pub fn of_cases(cases: &CaseLog, member: Option<PartyId>) -> Option<String> {
         (n > 0).then(|| counted(n, what))
     };
     let parts = [
-        part("case", |event| matches!(event, Event::Charged(..))),
+        part("case", |event| matches!(event, Event::Charged(..) | Event::Complaint(_, None))),
         part("suspension", |event| matches!(event, Event::Suspended(_))),
         part("dismissal", |event| matches!(event, Event::Left(_, Reason::Dismissed, _))),
         part("acquittal", |event| matches!(event, Event::Cleared(_))),
@@ -139,7 +139,8 @@ fn describe_correctness(scene: &Scene, p: ProposalId) -> String {
         Some(Outcome::Rejected | Outcome::Lapsed | Outcome::Withdrawn) => ", wrongly stopped",
         Some(Outcome::Unfunded) | None => "",
     };
-    scene.worth(p) + " when it was submitted" + verdict
+    let revised = scene.revised_worth(p).map(|worth| worth + " as it was last revised");
+    revised.unwrap_or_else(|| scene.worth(p) + " when it was submitted") + verdict
 }
 
 /// What it is: kind, cost, risk, revisions, who brought it forward.

@@ -145,14 +145,25 @@ impl World<'_> {
 
     /// A proposal becomes conspicuous to readers who read each item alone: what they still need of it takes them less time from tomorrow on.
     pub(in crate::world) fn speed_up_reading(&mut self, slot: Slot, group: usize, range: Range<usize>) {
-        let World { states, reading_queue, proposals, rng, now, .. } = self;
+        let (salience, alarm) = (self.states[slot.idx()].salience, self.scenario.value.alarm.0);
+        // Objections are made in the evening, after the day's reading.
+        self.reschedule_reading(slot, (group, range), Tick(self.now.0 + 1), |left| left * salience / alarm);
+    }
+
+    /// Changes what those who read each item alone still need of a proposal on a `morning`.
+    pub(super) fn reschedule_reading(
+        &mut self,
+        slot: Slot,
+        (group, range): (usize, Range<usize>),
+        morning: Tick,
+        rescaled: impl Fn(f64) -> f64,
+    ) {
+        let World { states, reading_queue, proposals, rng, .. } = self;
         let (state, schedule) = (&mut states[slot.idx()], &mut reading_queue.independent_schedule);
         let at = state.proposal.idx();
         let mut luck = rng.stream(Purpose::Judgement, proposals.lineage[at].0, self.scenario.groups[group].key, 0);
         state.readers.work_out_all(range.clone(), proposals.need[at] / state.salience);
-        // Objections are made in the evening, after the day's reading.
-        let tomorrow = Tick(now.0 + 1);
-        let had = f64::from(state.stage_state.had(tomorrow).0);
+        let had = f64::from(state.stage_state.had(morning).0);
         let mut bench = std::mem::take(&mut schedule.bench);
         let mut notes = schedule.notes((slot, state.proposal));
         for some in reader_batches(range) {
@@ -161,9 +172,9 @@ impl World<'_> {
             for (p, luck) in some.zip(&bench.luck) {
                 if marks[p].any(Flags::QUEUED) {
                     let so_far = notes.rate(PartyId::at(p)) * had;
-                    let left = (number[p] - so_far) * state.salience / self.scenario.value.alarm.0;
+                    let left = rescaled(number[p] - so_far);
                     number[p] = so_far + left;
-                    notes.add((PartyId::at(p), *luck), left, tomorrow);
+                    notes.add((PartyId::at(p), *luck), left, morning);
                 }
             }
         }

@@ -11,5 +11,6 @@ pub(super) mod reading;
 pub(super) mod reading_queue;
 #[cfg(test)]
 pub(super) mod reference_model;
+pub(super) mod scrutiny;
 mod special_meetings;
 pub(super) mod vigilance;

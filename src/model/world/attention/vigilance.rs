@@ -1,17 +1,14 @@
-//! Vigilance over spending: high stakes raise attention and disclosure, caught proposers lose trust, observed thefts are
-//! exposed, and pending proposals alarm their readers.
-//!
-//! Of the stakes the square root is taken: with attention in proportion to them, turnout in a token vote went from 5 to 28 %.
+//! Vigilance over spending: caught proposers lose trust, observed thefts are exposed, and pending proposals alarm their readers.
 //!
 #![doc = include_str!("../../odd/vigilance.md")]
 
 use crate::event::Event;
 use crate::reuse::reusable;
-use crate::scenario::{BodyKind, Pays, Scenario, Source};
+use crate::scenario::{BodyKind, Scenario};
 use crate::world::decisions::slot::Slot;
 use crate::world::decisions::stage_state::StageState;
 use crate::world::{Parties, World};
-use folkmoot_base::units::{BodyId, Money, PartyId, ProposalId, share_of};
+use folkmoot_base::units::{BodyId, Money, PartyId, ProposalId, VersionId, share_of};
 
 /// Share of its cost that a typical theft takes; assumed, as in a plan that does not say.
 const TYPICAL_THEFT_SHARE: f64 = 0.77;
@@ -19,32 +16,12 @@ const TYPICAL_THEFT_SHARE: f64 = 0.77;
 /// Share of the distrust of its proposer that a completed piece of work takes away; assumed.
 const TRUST_RECOVERY_SHARE: f64 = 0.05;
 
-/// Stakes above this share strain the funds no further; it keeps the strain finite.
-const MAX_STRAINING_STAKES: f64 = 0.999;
-
 /// What somebody has lost of its satisfaction over something that is pending.
 #[derive(Clone, Copy, Debug)]
 struct ExpectedLoss {
     proposal: ProposalId,
     party: PartyId,
     felt_loss: f64,
-}
-
-/// How a request is met on the day on which it comes.
-pub(in crate::world) struct InitialScrutiny {
-    /// Share of the money at hand that it asks for, 0 to 1.
-    pub stakes: f64,
-    /// Attention that reading it takes, items.
-    pub need: f64,
-    /// Probability that readers give to its being dishonest, before they have read it.
-    pub doubt: f64,
-    /// What readers hold against it for the little money that it leaves, units of merit.
-    pub strain: f64,
-}
-
-impl InitialScrutiny {
-    /// That of a proposal with no money at stake, whoever brings it.
-    pub const ROUTINE: InitialScrutiny = InitialScrutiny { stakes: 0.0, need: 1.0, doubt: 0.0, strain: 0.0 };
 }
 
 /// What readers expect a typical theft to lose, units of merit.
@@ -58,6 +35,8 @@ pub(in crate::world) struct Concerns {
     /// In order of proposal and party.
     expected_losses: Vec<ExpectedLoss>,
     passed_today: Vec<(Slot, BodyId)>,
+    /// The revision of the treasury and the rules by which open proposals were last weighed; `None` once trust has changed.
+    pub(super) weighed_by: Option<(u64, VersionId)>,
 }
 
 reusable!(Concerns: expected_losses, passed_today);
@@ -80,22 +59,12 @@ impl World<'_> {
         !self.concerns.passed_today.is_empty()
     }
 
-    /// How people meet a request of this party.
-    pub(in crate::world) fn initial_scrutiny(&self, source: &Source, cost: Money, proposer: PartyId) -> InitialScrutiny {
-        let law = &self.scenario.organisation.vigilance;
-        let asks = self.treasury.is_limited() && source.pays != Pays::Nothing;
-        let stakes =
-            if asks { share_of(cost.major(), self.treasury.at_hand().major()).map_or(1.0, |share| share.min(1.0)) } else { 0.0 };
-        let distrust = self.parties.distrust[proposer.idx()];
-        let alarm = self.scenario.value.alarm.0.max(1.0);
-        let draws = folkmoot_base::math::sqrt(stakes / law.materiality.value()).max(1.0) * (1.0 + (alarm - 1.0) * distrust);
-        let shrinkage = (1.0 - law.materiality.value()) / (1.0 - stakes.min(MAX_STRAINING_STAKES));
-        let is_straining = shrinkage > 1.0 && cost > Money(0);
-        let strain = if is_straining { law.prudence.0 * folkmoot_base::math::ln(shrinkage) } else { 0.0 };
-        InitialScrutiny { stakes, need: 1.0 / draws, doubt: 1.0 - (1.0 - law.suspicion.value()) * (1.0 - distrust), strain }
+    /// Returns the probability that readers give to a request of this party being dishonest, before they have read it.
+    pub(in crate::world) fn initial_doubt(&self, proposer: PartyId) -> f64 {
+        1.0 - (1.0 - self.scenario.organisation.vigilance.suspicion.value()) * (1.0 - self.parties.distrust[proposer.idx()])
     }
 
-    /// Diverted share of the money at hand on the day on which a proposal came.
+    /// Diverted share of the money at hand on the day on which a proposal was decided.
     fn diverted_treasury_share(&self, proposal: usize) -> f64 {
         let table = &self.proposals;
         table.stakes[proposal] * share_of(table.stolen[proposal].major(), table.cost[proposal].major()).unwrap_or(0.0)
@@ -104,6 +73,7 @@ impl World<'_> {
     /// People trust a party less, and doubt whatever else it has asked for: whoever has let that pass in silence looks at it again.
     pub(in crate::world) fn reduce_trust(&mut self, party: PartyId, by: f64) {
         let by = by.min(1.0);
+        self.concerns.weighed_by = None;
         let World { parties, proposals, states, open_proposals, .. } = self;
         let distrust = &mut parties.distrust[party.idx()];
         *distrust += (1.0 - *distrust) * by;
@@ -119,7 +89,11 @@ impl World<'_> {
 
     /// Work that was done well restores some of the trust in whoever proposed it.
     pub(in crate::world) fn restore_proposer_trust(&mut self, proposal: ProposalId) {
-        self.parties.distrust[self.proposals.proposer[proposal.idx()].idx()] *= 1.0 - TRUST_RECOVERY_SHARE;
+        let distrust = &mut self.parties.distrust[self.proposals.proposer[proposal.idx()].idx()];
+        if *distrust > 0.0 {
+            *distrust *= 1.0 - TRUST_RECOVERY_SHARE;
+            self.concerns.weighed_by = None;
+        }
     }
 
     /// A proposal was stopped: its proposer is trusted less the more of those who took part named self-dealing. In a community of accounts

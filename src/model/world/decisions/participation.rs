@@ -1,7 +1,6 @@
 //! Who took part in a stage that has ended, and how many usually do.
 
 use crate::event::Event;
-use crate::reuse::ReusableBuffer;
 use crate::world::World;
 use crate::world::attention::readers::{Flags, Readers, StageAction};
 use crate::world::decisions::slot::Slot;
@@ -37,18 +36,21 @@ pub(in crate::world) struct Participation {
     /// By stage of a kind.
     usual_turnout: Vec<Ratio>,
     closed_stages: Vec<Closing>,
+    closing_worths: Vec<f64>,
 }
 
 impl Participation {
     /// Half are expected everywhere.
     pub fn restart(&mut self, n_rows: usize) {
-        *self = Participation { usual_turnout: self.usual_turnout.emptied(), closed_stages: self.closed_stages.emptied() };
+        self.begin_tick();
+        self.usual_turnout.clear();
         self.usual_turnout.resize(n_rows, Ratio::HALF);
     }
 
     /// Forgets what ended yesterday.
     pub fn begin_tick(&mut self) {
         self.closed_stages.clear();
+        self.closing_worths.clear();
     }
 
     /// The turnout that is usual in a stage of a kind.
@@ -61,6 +63,11 @@ impl World<'_> {
     /// What the stages came to that ended in the current tick, in the order of their events.
     pub fn closings(&self) -> &[Closing] {
         &self.participation.closed_stages
+    }
+
+    /// For each of [`World::closings`], the worth of the draft that was decided on: it may have been revised since.
+    pub(crate) fn closing_worths(&self) -> &[f64] {
+        &self.participation.closing_worths
     }
 
     /// How many of those entitled took part: voted or objected, or read where silence is an answer. Nobody where nobody is asked.
@@ -95,7 +102,8 @@ impl World<'_> {
         let verdict = || stage.mechanism.verdict(&self.facts(&self.states[slot.idx()], &self.stage_state(slot).groups));
         let is_late = stage.lapses_after.is_some_and(|patience| self.now.since(self.stage_state(slot).opened) >= patience);
         let expired = is_late && verdict() == Verdict::Open;
-        let Participation { usual_turnout, closed_stages } = &mut self.participation;
+        let Participation { usual_turnout, closed_stages, closing_worths } = &mut self.participation;
+        closing_worths.push(self.proposals.worth[proposal.idx()]);
         closed_stages.push(Closing {
             proposal,
             stage: id,

@@ -23,8 +23,11 @@ columns! {
         cost: Money,
         /// Cost over the reference cost.
         size: f64,
-        /// Share of the money at hand that it asks for, 0 to 1.
+        /// Share of the money at hand that it asks for, 0 to 1: this morning, or on the morning of its decision.
         stakes: f64,
+        /// Its share of the money that would pay for it: a wallet, or else all that is outside the wallets.
+        #[doc(hidden)]
+        payer_stakes: f64,
         /// What readers hold against it for the little money that it leaves, units of merit.
         strain: f64,
         /// Attention that reading it takes, items: less, the more is at stake and the more interest it draws.
@@ -51,8 +54,11 @@ columns! {
         pull: f64,
         /// The course on the day of its submission, and then on that of its execution.
         origin: Point,
-        /// Worth for the purpose at submission, units of merit: good above 0, harmful below. Hidden from agents.
+        /// Worth for the purpose at submission or its last revision, units of merit: good above 0, harmful below. Hidden from agents.
         worth: f64,
+        /// The worth of its first draft. Hidden from agents.
+        #[doc(hidden)]
+        first_worth: f64,
         /// What everybody sees of it once the work is done, with the course and step of the day on which it was carried out: what was
         /// diverted does not show. 0 before. Hidden from agents.
         delivered: f64,

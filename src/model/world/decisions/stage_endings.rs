@@ -10,7 +10,7 @@ use crate::world::decisions::stage_state::{StageState, end_of};
 use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
 use folkmoot_base::rules::route::{self, Ending, Stage, Step};
 use folkmoot_base::rules::{Asks, Facts, GroupFacts, Mechanism, Memory, Setting};
-use folkmoot_base::units::{ProposalId, StageId, Tick, Ticks};
+use folkmoot_base::units::{Money, ProposalId, StageId, Tick, Ticks};
 
 /// What a revision leaves of a proposal's course step on each axis.
 const REVISION_STEP_FACTOR: f64 = 0.5;
@@ -236,11 +236,7 @@ impl<'s> World<'s> {
                 self.stage_queues.join(proposal, stage, next);
             }
             Step::Revise(stage, takes) => {
-                self.proposals.revisions[at] += 1;
-                self.proposals.step[at].iter_mut().for_each(|axis| *axis *= REVISION_STEP_FACTOR);
-                self.proposals.pull[at] *= REVISION_STEP_FACTOR;
-                self.sentiment.forget_objections(proposal);
-                self.events.push(Event::Revised(proposal));
+                self.revise(proposal);
                 self.stage_queues.join(proposal, stage, next + takes);
             }
             Step::Passed => self.open_proposals.accept(proposal),
@@ -248,6 +244,19 @@ impl<'s> World<'s> {
             Step::Lapsed => self.finalize_proposal(proposal, Outcome::Lapsed),
             Step::Withdrawn => self.finalize_proposal(proposal, Outcome::Withdrawn),
         }
+    }
+
+    /// The proposer concedes a part of the step. A theft stays as harmful as it was, and a motion neither good nor harmful.
+    fn revise(&mut self, proposal: ProposalId) {
+        let at = proposal.idx();
+        self.proposals.revisions[at] += 1;
+        self.proposals.step[at].iter_mut().for_each(|axis| *axis *= REVISION_STEP_FACTOR);
+        self.proposals.pull[at] *= REVISION_STEP_FACTOR;
+        if self.proposals.subject[at].is_none() && self.proposals.diverted[at] == Money(0) {
+            self.proposals.worth[at] = self.proposals.merit[at] + self.position.worth_of(&self.remaining_step(at));
+        }
+        self.sentiment.forget_objections(proposal);
+        self.events.push(Event::Revised(proposal));
     }
 
     /// The row that stands for a stage of a proposal's kind, whoever proposes and in whichever version.

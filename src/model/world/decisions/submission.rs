@@ -6,7 +6,7 @@ use crate::event::Event;
 use crate::scenario::{MOST_MONEY, Scenario, Source};
 use crate::world::World;
 use crate::world::attention::reading::JudgementContext;
-use crate::world::attention::vigilance::InitialScrutiny;
+use crate::world::attention::scrutiny::Scrutiny;
 use crate::world::decisions::{motions::Motion, motions::Stance, slot::Slot};
 use crate::world::members::seat_run::SeatRun;
 use folkmoot_base::dice::{Dice, Key, Lineage, Purpose, Stream, axes};
@@ -236,12 +236,13 @@ impl World<'_> {
         let hollow = if diverted > Money(0) { diverted.major() / idea.cost.major() } else { 0.0 };
         let (merit, loss) = (idea.merit * (1.0 - hollow), scenario.value.diversion_loss.0 * hollow);
         let worth = if diverted > Money(0) { -loss.max(f64::MIN_POSITIVE) } else { merit + course_worth };
-        let (worth, InitialScrutiny { stakes, need, doubt, strain }, obstructed) = match idea.motion {
+        let (worth, Scrutiny { stakes, payer_stakes, need, strain }, obstructed) = match idea.motion {
             // A motion counts as neither good nor harmful.
-            Some(motion) => (0.0, InitialScrutiny::ROUTINE, motion.insiders == Stance::Oppose),
-            None => (worth, self.initial_scrutiny(source, idea.cost, idea.proposer), self.try_obstruct_proposal(idea.proposer)),
+            Some(motion) => (0.0, Scrutiny::ROUTINE, motion.insiders == Stance::Oppose),
+            None => (worth, self.scrutiny(source, idea.cost, idea.proposer), self.try_obstruct_proposal(idea.proposer)),
         };
 
+        let doubt = if idea.motion.is_some() { 0.0 } else { self.initial_doubt(idea.proposer) };
         let interest = self.draw_interest(idea.lineage);
         let table = &mut self.proposals;
         table.source.push(idea.source);
@@ -252,6 +253,7 @@ impl World<'_> {
         table.cost.push(idea.cost);
         table.size.push(idea.size);
         table.stakes.push(stakes);
+        table.payer_stakes.push(payer_stakes);
         table.strain.push(strain);
         table.need.push(need / interest);
         table.interest.push(interest);
@@ -266,6 +268,7 @@ impl World<'_> {
         table.pull.push(idea.step_fraction);
         table.origin.push(*self.position.course());
         table.worth.push(worth);
+        table.first_worth.push(worth);
         table.submitted.push(self.now);
         table.delivered.push(0.0);
         table.revisions.push(0);

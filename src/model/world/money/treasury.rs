@@ -136,6 +136,7 @@ impl Treasury {
         let budget = cell.filter(|_| from_budget).map(|cell| &mut self.budgets[cell.idx()]);
         if let Some(budget) = budget.filter(|budget| **budget >= cost) {
             *budget -= cost;
+            self.revision += 1;
             self.committed += cost;
             return true;
         }
@@ -218,7 +219,7 @@ impl Treasury {
         }
     }
 
-    /// Changes whenever the free money or a funder's claim on it may have changed.
+    /// Changes whenever the money at hand or a funder's claim on it may have changed.
     pub(in crate::world) fn revision(&self) -> u64 {
         self.revision
     }

@@ -9,6 +9,11 @@ impl Treasury {
         self.wallets.get(body.idx()).copied().unwrap_or_default()
     }
 
+    /// Returns the money in all wallets.
+    pub(in crate::world) fn in_wallets(&self) -> Money {
+        self.wallets.iter().copied().sum()
+    }
+
     /// Moves free money, which must be there, into a wallet.
     ///
     /// * `cell`: the cell that the body is, for earmarks.
@@ -21,6 +26,7 @@ impl Treasury {
     /// Commits money from a wallet, which must hold it.
     pub(in crate::world) fn commit_from_wallet(&mut self, body: BodyId, cost: Money) {
         if cost > Money(0) {
+            self.revision += 1;
             self.wallets[body.idx()] -= cost;
             self.committed += cost;
         }
