@@ -1,6 +1,7 @@
 //! What follows a payment or a discovered theft, tested through the engine on variants of one small organisation.
 
 mod behaviour;
+mod judgement;
 mod no_harm;
 mod offices;
 mod payments;

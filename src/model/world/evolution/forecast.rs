@@ -24,7 +24,7 @@ const MAX_EFFECT: f64 = 2.0;
 /// Kept for its buffers: whoever needs one fills it first.
 #[derive(Default)]
 pub(in crate::world) struct ForecastBuffers {
-    groups: Vec<GroupFacts>,
+    pub(super) groups: Vec<GroupFacts>,
     /// By party, its largest vote share on the way of one proposal.
     shares: Vec<f64>,
 }
@@ -126,7 +126,7 @@ impl World<'_> {
             let clock = stage.mechanism.clock().or(stage.mechanism.wakes()).unwrap_or_default();
             days += meets.map_or(rules.clock.days(clock), |meets| meets.mean_wait_days(rules.clock));
             let Some(body) = body.filter(|_| stage.mechanism.asks() != Asks::Nothing) else { continue };
-            let (n_seats, reach) = self.seats_and_reach(rules, (stage, body), row);
+            let (n_seats, reach) = self.seats_and_reach(rules, (stage, body), self.proposals.need[row]);
             let needed = self.n_to_stop(rules, (stage, body), (n_seats, reach), groups);
             for (passes, opposes) in passes.iter_mut().zip([OPPOSES_THEFT, OPPOSES_HONEST]) {
                 *passes *= binomial_below(n_seats, reach * opposes, needed);
@@ -136,7 +136,7 @@ impl World<'_> {
     }
 
     /// Returns those who would hold a seat in a stage of a body under some rules, with the members as they are now.
-    fn would_sit<'a>(
+    pub(super) fn would_sit<'a>(
         &'a self,
         rules: &'a Scenario,
         (stage, body): (&Stage, BodyId),
@@ -146,8 +146,8 @@ impl World<'_> {
         members.filter(move |party| !is_elected || self.holds_office(*party, body)).take(if is_alone { 1 } else { usize::MAX })
     }
 
-    /// Returns the seats of a stage, and the share of them who would read a proposal in time.
-    fn seats_and_reach(&self, rules: &Scenario, (stage, body): (&Stage, BodyId), row: usize) -> (u32, f64) {
+    /// Returns the seats of a stage, and the share of them who would read in time a proposal that takes `need` items.
+    pub(super) fn seats_and_reach(&self, rules: &Scenario, (stage, body): (&Stage, BodyId), need: f64) -> (u32, f64) {
         let reads_in_time = |party: PartyId| {
             let (group, body) = (&rules.groups[self.parties.group[party.idx()].idx()], &rules.bodies[body.idx()]);
             match (
@@ -157,9 +157,7 @@ impl World<'_> {
             ) {
                 (Some(meets), ..) => group.attendance(body, meets).value(),
                 (None, Some(turnout), _) if has_deadline(stage) => turnout.value(),
-                (None, _, Some(window)) => {
-                    1.0 - math::exp(-self.reading_queue.rate_of(party) * f64::from(window.0) / self.proposals.need[row])
-                }
+                (None, _, Some(window)) => 1.0 - math::exp(-self.reading_queue.rate_of(party) * f64::from(window.0) / need),
                 (None, _, None) => 1.0,
             }
         };
@@ -169,7 +167,7 @@ impl World<'_> {
     }
 
     /// Returns the fewest members who stop a proposal in a stage by opposing it; more than there are if nobody can.
-    fn n_to_stop(
+    pub(super) fn n_to_stop(
         &self,
         rules: &Scenario,
         (stage, body): (&Stage, BodyId),
@@ -234,7 +232,7 @@ impl World<'_> {
     }
 
     /// Returns what each of these members weighs in a stage, caps and federations aside.
-    fn vote_weights<'a>(
+    pub(super) fn vote_weights<'a>(
         &'a self,
         stage: &Stage,
         members: impl Iterator<Item = PartyId> + Clone + 'a,
@@ -247,7 +245,7 @@ impl World<'_> {
 }
 
 /// Returns the probability that fewer than `k` of `n` do something that each does with probability `p`, which is below 1.
-fn binomial_below(n: u32, p: f64, k: u32) -> f64 {
+pub(super) fn binomial_below(n: u32, p: f64, k: u32) -> f64 {
     if k == 0 || k > n || p <= 0.0 {
         return f64::from(k > 0);
     }

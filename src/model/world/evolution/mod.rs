@@ -3,6 +3,7 @@
 #![doc = include_str!("../../odd/changes.md")]
 
 pub(super) mod chronicle;
+mod exposure;
 pub(super) mod forecast;
 mod gates;
 mod transition;
@@ -140,7 +141,7 @@ impl<'s> World<'s> {
         let lasting =
             self.changes.in_force.iter().filter(expires).fold(self.changes.in_force, |set, other| set.with(other, false));
         let [old, new] = [false, true].map(|is_in| self.version_with(lasting.with(id, is_in)));
-        let merit = change.merit + self.forecast_effect([old, new]);
+        let merit = change.merit + self.forecast_effect([old, new]) - self.fear_of_exposure([old, new]);
         let prior = -forecast::THEFT_LOSS * self.parties.distrust[proposer.idx()];
         let insiders = if change.is_attack { Stance::Propose } else { Stance::Judge };
         let motion = self.submit_motion_by(proposer, source, Motion { subject, merit, prior, insiders });
