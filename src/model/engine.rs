@@ -209,7 +209,7 @@ impl<'s> Simulation<'s> {
     fn consider_submitting(&mut self, idea: Idea) {
         let view = View::new(&self.world);
         let idea = agents::shade(view, idea);
-        let source = &self.world.scenario().sources[idea.source.idx()];
+        let source = &self.world.rules().sources[idea.source.idx()];
         let may = self.world.accepts_submissions() && self.world.has_token_backing(source.kind, false);
         if may && (!source.selective || agents::wants_to_submit(view, &idea)) {
             self.world.submit_proposal(&idea, Money(0), false);
@@ -249,6 +249,7 @@ impl<'s> Simulation<'s> {
         if self.world.should_consider_protest() {
             self.collect_and_apply(agents::decide_to_protest);
         }
+        self.world.give_planned_notices();
         if self.world.should_consider_exits() {
             self.collect_and_apply(agents::decide_to_leave);
             self.world.open_fork();

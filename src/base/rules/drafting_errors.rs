@@ -44,6 +44,8 @@ pub enum Flaw {
     LateConfirmation,
     /// Members vote on a change whose effect they cannot judge.
     BlindVote,
+    /// Money can leave without meeting a spending limit or the terms of exit.
+    BypassedRule,
 }
 
 /// One drafting error.

@@ -45,6 +45,8 @@ const SYNONYMS: &[(&str, &[&str])] = &[
         "spending limit, spending cap, annual limit, monthly limit, rate limit",
         &["decisions.*.limit", "cells.*.limit", "bodies.*.limit", "cells.*.wallet", "STAGE.one_per"],
     ),
+    ("financial year, fiscal year, rolling limit", &["decisions.*.limit", "cells.*.limit", "bodies.*.limit", "starts_on"]),
+    ("annual budget, yearly plan", &["proposals.*.months", "proposals.*.refills", "bodies.*.meets.months"]),
     ("reserve, endowment, rainy day fund", &["treasury.reserve", "decisions.*.uses_reserve"]),
     ("revenue, income, sales, profit", &["treasury.income", "people.*.tranches"]),
     ("abstain, abstention", &["STAGE.vote.quorum", "STAGE.vote.majority.above_of_cast", "people.*.tolerance"]),

@@ -1,7 +1,7 @@
 //! Builds the game of one proposal or motion: who has a say in each stage, and who stands aside.
 
 use super::{ABOVE_LIMIT, Coalitions, Control, CostBand, Motion, NO_MEMBERS, Procedure, bands};
-use crate::scenario::{BenefitsFrom, Scenario, Source};
+use crate::scenario::{Approvers, BenefitsFrom, Scenario, Source, SpendingControl};
 use crate::world::World;
 use folkmoot_base::power::{Acts, Assembly, Compound, Participants, Seat, Seating};
 use folkmoot_base::rules::election::{Ballot, Election};
@@ -60,7 +60,7 @@ impl<'w> ProposalCase<'w> {
         let decides = stages.iter().any(|(stage, _)| self.route[stage.idx()].decider == Decider::OwnCell);
         let mut recused = stages.iter().flat_map(|(stage, _)| self.recused_groups(*stage));
         let benefits = recused.any(|group| scenario.groups[group.idx()].benefits_from != BenefitsFrom::Everything);
-        let has_limit = source.cell().is_some_and(|cell| scenario.cells[cell.idx()].limit.is_some());
+        let has_limit = scenario.limits_on(source, Approvers::default()).any(|(by, _)| matches!(by, SpendingControl::Cell(_)));
         let asker = (benefits || scenario.wallet_of(source).is_some()).then_some(source.body);
         let own =
             asker.or((decides || has_limit).then_some(source.own_body)).filter(|_| !scenario.is_dormant(self.proposal_source));

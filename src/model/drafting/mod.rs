@@ -16,6 +16,7 @@
 mod change_gates;
 mod change_powers;
 mod dominant_seat;
+mod exit_terms;
 mod offices;
 mod overload;
 mod pilot;
@@ -78,6 +79,7 @@ pub(crate) fn add_drafting_warnings(scenario: &Scenario, document: &Document, wa
     } else {
         snapshots::review_all(scenario, document, warnings)
     };
+    findings.extend(exit_terms::defects(scenario).into_iter().map(Finding::from));
     findings.extend(runway::runway(scenario, &trial).map(Finding::from));
     let first_overload = findings.iter().position(|finding| finding.flaw.is_none()).unwrap_or(findings.len());
     findings.splice(first_overload..first_overload, overload::cells(scenario));

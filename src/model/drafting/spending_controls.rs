@@ -4,9 +4,9 @@ use super::pilot::{FEWEST, Observations};
 use super::unused_stages::ways;
 use super::{RARE_EVENT_SHARE, body_path};
 use crate::control::{CostBand, bands};
-use crate::scenario::{Budget, Cell, Instalments, Kind, Pays, Scenario, Source, SpendingControl};
+use crate::scenario::{Approvers, Budget, Cell, Instalments, Kind, Pays, Scenario, Source, SpendingControl};
 use folkmoot_base::format::{self, exact_money};
-use folkmoot_base::rules::{Defect, Flaw};
+use folkmoot_base::rules::{Asks, Defect, Flaw, Stage};
 use folkmoot_base::units::{BodyId, CellId, KindId, Money};
 
 /// A limit is too tight where it stops more than this share of the honest proposals that it applies to.
@@ -16,6 +16,7 @@ const MAX_STOPPED_SHARE: f64 = 0.25;
 pub fn defects(scenario: &Scenario, trial: &Observations) -> Vec<Defect> {
     let mut found = Vec::from_iter(scenario.cells.iter().filter_map(|cell| budget_defect(scenario, cell)));
     found.extend(controls(scenario).filter_map(|control| idle_control_defect(scenario, control)));
+    found.extend((0..scenario.bodies.len()).filter_map(|body| bypassed_limit_defect(scenario, BodyId::at(body))));
     for (id, kind) in scenario.kinds.iter().enumerate().map(|(at, kind)| (KindId::at(at), kind)) {
         found.extend((0..kind.route.len()).filter_map(|stage| unpayable_stage_defect(scenario, id, stage)));
         found.extend(kind.instalments.and_then(|terms| instalments_defect(scenario, id, terms)));
@@ -56,14 +57,17 @@ fn applies_to(scenario: &Scenario, control: SpendingControl, source: &Source) ->
     }
     let bands = bands(&scenario.kinds[source.kind.idx()].route);
     let approvers = bands.iter().flat_map(|band| scenario.possible_approvers(source, band.cost()));
-    approvers.chain([None]).any(|approver| scenario.limits_on(source, approver).any(|(other, _)| other == control))
+    approvers
+        .chain([Approvers::default()])
+        .any(|approver| scenario.limits_on(source, approver).any(|(other, _)| other == control))
 }
 
 /// A budget only sets money aside, so that without a limit per period the cell spends beyond it.
 fn budget_defect(scenario: &Scenario, cell: &Cell) -> Option<Defect> {
     let Budget { amount, every } = cell.budget?;
     let mut work = scenario.paying_sources().filter(|source| source.cell().is_some() && source.own_body == cell.body);
-    let is_unlimited = |source: &Source| scenario.limits_on(source, None).all(|(_, limit)| limit.amount.is_none());
+    let is_unlimited =
+        |source: &Source| scenario.limits_on(source, Approvers::default()).all(|(_, limit)| limit.period().is_none());
     let (name, terms) = (&cell.name, format!("{{ amount = {}, every = \"{every}\" }}", amount.major()));
     let message = format!("this budget limits nothing: what `{name}` spends beyond it is paid from the common pool");
     let hint = format!(
@@ -83,7 +87,10 @@ fn idle_control_defect(scenario: &Scenario, control: SpendingControl) -> Option<
             "give a stream of this kind `pays = \"at_once\"`, or remove `limit`",
         ),
         SpendingControl::Cell(cell) => (
-            format!("this limit applies to nothing: `{}` proposes no paid work", scenario.cells[cell.idx()].name),
+            format!(
+                "this limit applies to nothing: `{}` proposes no paid work and no purchases",
+                scenario.cells[cell.idx()].name
+            ),
             "give the cell `work`, or remove `limit`",
         ),
         SpendingControl::Body(body) => (
@@ -97,6 +104,36 @@ fn idle_control_defect(scenario: &Scenario, control: SpendingControl) -> Option<
         SpendingControl::Reserve => return None,
     };
     Some(Defect::new(Flaw::IdleControl, control_path(scenario, control), message, hint))
+}
+
+/// A body's limit that covers some payments, while others pass by it: they skip the body's stage, or it can only object to them.
+fn bypassed_limit_defect(scenario: &Scenario, id: BodyId) -> Option<Defect> {
+    let (body, control) = (&scenario.bodies[id.idx()], SpendingControl::Body(id));
+    body.limit.filter(|_| scenario.paying_sources().any(|source| applies_to(scenario, control, source)))?;
+    let bypass = |source: &Source, cost: Money| {
+        let is_met = |stage: &&Stage| stage.guard.holds(cost) && stage.decider.body(source.own_body) == Some(id);
+        let mut stages = scenario.kinds[source.kind.idx()].route.iter().filter(is_met);
+        let approver = scenario.approver(source, cost)?;
+        if approver == id {
+            let is_skipped = stages.all(|stage| stage.optional.is_some() || stage.is_skipped_if_urgent);
+            return is_skipped.then(|| format!("skips the stage of `{}`", body.name));
+        }
+        let last_asked = scenario.kinds[source.kind.idx()]
+            .route
+            .iter()
+            .rfind(|it| it.guard.holds(cost) && it.mechanism.asks() != Asks::Nothing)?;
+        let other = &scenario.bodies[approver.idx()];
+        (is_met(&last_asked) && last_asked.mechanism.asks() == Asks::Objection && other.limit.is_none())
+            .then(|| format!("`{}` approves and `{}` does not object to", other.name, body.name))
+    };
+    let (kind, how) = scenario.paying_sources().find_map(|source| {
+        let kind = &scenario.kinds[source.kind.idx()];
+        let how = bands(&kind.route).iter().find_map(|band| bypass(source, band.cost()));
+        Some((&kind.name, how.filter(|_| kind.limit.is_none())?))
+    })?;
+    let message = format!("this limit does not cover a proposal of kind `{kind}` that {how}");
+    let hint = format!("unless that is intended, give `decisions.{kind}` a `limit`: it covers every way through the route");
+    Some(Defect::new(Flaw::BypassedRule, body_path(body, "limit"), message, hint))
 }
 
 /// A stage that is only for costs above what the controls allow.

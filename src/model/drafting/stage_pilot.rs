@@ -50,6 +50,7 @@ pub fn rehearsal(venue: &StageContext, trial: &Observations) -> Option<Scenario>
     let source = &mut scenario.sources[venue.source.idx()];
     (source.per_day, source.cost, source.anticipates) =
         (IDEAS_PER_RUN / scenario.clock.days(scenario.horizon), Distribution::Fixed(cost), false);
+    source.dates = None;
     if source.is_motion {
         source.merit = Distribution::Fixed(MOTION_MERIT);
     }

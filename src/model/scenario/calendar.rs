@@ -3,6 +3,8 @@
 //! Every year has 365 days, like the unit `year`, so the calendar repeats exactly. A tick falls on a date if any part of it does.
 
 use folkmoot_base::units::{DAY_MS, Ticks, gcd};
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
 
 /// The months, with their days.
 pub(crate) const MONTHS: [(&str, u32); 12] = [
@@ -42,6 +44,64 @@ pub(crate) fn parse_date(text: &str) -> Option<u32> {
     day.parse().ok().filter(|day| (1..=MONTHS[month].1).contains(day)).map(|day| days_before(month, day))
 }
 
+/// A date that comes back every year, written as `"6 April"` or `"April"`. The default is 1 January.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
+#[serde(try_from = "String", into = "String")]
+pub struct DayOfYear(pub(super) u32);
+
+impl DayOfYear {
+    /// Returns the month, from 0, and the day of the month, from 1.
+    fn month_and_day(self) -> (usize, u32) {
+        let month = (0..MONTHS.len()).rfind(|month| days_before(*month, 1) <= self.0).unwrap_or_default();
+        (month, self.0 - days_before(month, 1) + 1)
+    }
+}
+
+impl TryFrom<String> for DayOfYear {
+    type Error = String;
+
+    fn try_from(text: String) -> Result<DayOfYear, String> {
+        let hint = "write `\"April\"` or `\"6 April\"`, without a year";
+        parse_date(&text).map(DayOfYear).ok_or_else(|| format!("expected a month, or a day and a month, found `{text}`\n{hint}"))
+    }
+}
+
+impl From<DayOfYear> for String {
+    fn from(date: DayOfYear) -> String {
+        let (month, day) = date.month_and_day();
+        format!("{day} {}", MONTHS[month].0)
+    }
+}
+
+/// A period of the calendar.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum PerCalendar {
+    /// A calendar month.
+    Month,
+    /// Three calendar months.
+    Quarter,
+    /// Six calendar months.
+    HalfYear,
+    /// Twelve calendar months.
+    Year,
+}
+
+impl PerCalendar {
+    fn n_months(self) -> usize {
+        match self {
+            PerCalendar::Month => 1,
+            PerCalendar::Quarter => 3,
+            PerCalendar::HalfYear => 6,
+            PerCalendar::Year => 12,
+        }
+    }
+
+    pub(crate) fn mean_days(self) -> f64 {
+        365.0 * self.n_months() as f64 / 12.0
+    }
+}
+
 /// Where a run lies in the calendar.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Calendar {
@@ -53,8 +113,18 @@ pub(crate) struct Calendar {
 impl Calendar {
     /// Returns the date of the first tick: `1 April`.
     pub fn first_date(self) -> String {
-        let month = (0..MONTHS.len()).rfind(|month| days_before(*month, 1) <= self.first_day).unwrap_or_default();
-        format!("{} {}", self.first_day - days_before(month, 1) + 1, MONTHS[month].0)
+        DayOfYear(self.first_day).into()
+    }
+
+    /// Returns the first tick of the period in which a tick begins; 0 if that period began before the run.
+    pub fn period_start(self, per: PerCalendar, year_starts: DayOfYear, tick: u32) -> u32 {
+        let elapsed = u64::from(tick).saturating_mul(self.tick_ms);
+        let now = (u64::from(self.first_day) * DAY_MS + elapsed % YEAR_MS) % YEAR_MS;
+        let (first_month, day) = year_starts.month_and_day();
+        let months = (first_month % per.n_months()..MONTHS.len()).step_by(per.n_months());
+        let starts = months.map(|month| u64::from(days_before(month, day.min(MONTHS[month].1))) * DAY_MS);
+        let age = starts.map(|start| (now + YEAR_MS - start) % YEAR_MS).min().unwrap_or_default();
+        elapsed.saturating_sub(age).div_ceil(self.tick_ms) as u32
     }
 }
 
@@ -82,6 +152,13 @@ impl Dates {
             (start, start + lasts_ms.unwrap_or(u64::from(MONTHS[*month].1) * DAY_MS).clamp(1, YEAR_MS))
         };
         Dates { calendar, spans: months.iter().map(span).collect(), months }
+    }
+
+    /// Returns the first start of a span from this moment on; both are in milliseconds from the start of the run.
+    pub(crate) fn next_start_ms(&self, from_ms: u64) -> u64 {
+        let now = (u64::from(self.calendar.first_day) * DAY_MS + from_ms % YEAR_MS) % YEAR_MS;
+        let start = self.spans.iter().map(|(start, _)| *start).find(|start| *start >= now);
+        from_ms.saturating_add(start.unwrap_or(self.spans[0].0 + YEAR_MS) - now)
     }
 
     /// Returns the first tick, from `tick` on, that falls in a span.
@@ -125,8 +202,7 @@ impl Dates {
 
     /// Returns the date on which each span ends: `15 May`.
     pub(crate) fn last_dates(&self) -> Vec<String> {
-        let date = |(_, end): &(u64, u64)| Calendar { first_day: ((end - 1) % YEAR_MS / DAY_MS) as u32, ..self.calendar };
-        self.spans.iter().map(|span| date(span).first_date()).collect()
+        self.spans.iter().map(|(_, end)| DayOfYear(((end - 1) % YEAR_MS / DAY_MS) as u32).into()).collect()
     }
 
     /// Returns whether every span is a whole calendar month.
@@ -161,6 +237,25 @@ mod tests {
         for (tick_ms, expected) in [(DAY_MS, [58, 423]), (DAY_MS / 2, [117, 847]), (7 * DAY_MS, [8, 60])] {
             let dates = Dates::days(Calendar { tick_ms, ..DAILY }, vec![1], 31);
             assert_eq!(Vec::from_iter((0..=expected[1]).filter(|tick| dates.includes(*tick))), expected);
+        }
+    }
+
+    #[test]
+    fn a_period_begins_on_the_first_tick_that_begins_in_it() {
+        let (april, last) = (DayOfYear(90), DayOfYear(30));
+        for (first_day, tick_days, per, year_starts, tick, start) in [
+            (0, 1, PerCalendar::Month, DayOfYear(0), 58, 31),
+            (0, 1, PerCalendar::Month, DayOfYear(0), 59, 59),
+            (0, 1, PerCalendar::Month, last, 58, 58),
+            (0, 1, PerCalendar::Year, april, 89, 0),
+            (0, 1, PerCalendar::Year, april, 454, 90),
+            (0, 1, PerCalendar::HalfYear, april, 400, 273),
+            (350, 1, PerCalendar::Quarter, DayOfYear(0), 20, 15),
+            (0, 7, PerCalendar::Month, DayOfYear(0), 4, 0),
+            (0, 7, PerCalendar::Month, DayOfYear(0), 8, 5),
+        ] {
+            let calendar = Calendar { first_day, tick_ms: tick_days * DAY_MS };
+            assert_eq!(calendar.period_start(per, year_starts, tick), start, "{per:?} at {tick}");
         }
     }
 

@@ -176,7 +176,8 @@ pub enum Among {
 pub enum Effect<G = GroupId, C = CellId, P = Point> {
     /// Members join a group or a cell. A `later` group is there from then on.
     Joins(Movement<G>),
-    /// Members leave at once with what the exit right gives, and are not replaced. A cell that all leave closes.
+    /// Members leave with what the exit right gives, and are not replaced. A cell that all leave closes. Without `notice` they leave
+    /// at once, whatever `[exit]` says about when.
     Leaves(Movement<G>),
     /// The later half of a cell's members move to a `later` cell.
     Splits {
@@ -201,6 +202,10 @@ pub struct Movement<G = GroupId> {
     /// Number of members, from 1; those who leave are drawn by lot. Absent: as many join as the group's `count`, or all leave.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub count: Option<u32>,
+    /// Only in `leaves`: whether the members give notice as soon as the terms of `[exit]` allow, never take it back, and leave under
+    /// those terms. Default: false, and they leave at once.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub notice: bool,
 }
 
 impl Bounds {

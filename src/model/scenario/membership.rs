@@ -1,6 +1,7 @@
 //! How members join and leave a group, and what they contribute besides money.
 
-use folkmoot_base::units::CellId;
+use folkmoot_base::rules::exit::{Exit, Notice};
+use folkmoot_base::units::{CellId, Ticks};
 use folkmoot_base::written::{Length, Rate};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -18,6 +19,26 @@ pub struct Membership {
     pub replaced_after: Option<Length>,
     /// Rows kept for newcomers, beyond the group's `count`. A row is never used twice.
     pub spare_rows: u32,
+}
+
+impl super::Group {
+    /// Returns whether any of its members can have pledged money.
+    pub(crate) fn is_funder(&self) -> bool {
+        self.pledge.moments().0 > 0.0 || self.members.iter().any(|member| member.pledge.is_some_and(|pledge| pledge > 0.0))
+    }
+}
+
+impl super::Scenario {
+    /// Returns whether the right of exit differs from that of a file without `[exit]`.
+    pub(crate) fn has_exit_terms(&self) -> bool {
+        self.organisation.exit != default_exit(self.clock.tick_ms)
+    }
+}
+
+/// Whoever resigns gives as much notice as anybody does unless the file says otherwise, in whole ticks.
+pub(super) fn default_exit(tick_ms: u64) -> Exit {
+    let ticks = Notice::<Length>::default().length.0.div_ceil(tick_ms.max(1));
+    Exit::resigning(Ticks(u32::try_from(ticks).unwrap_or(u32::MAX)))
 }
 
 impl Membership {

@@ -13,6 +13,7 @@ mod diagnostics;
 mod eligibility;
 mod estimates;
 mod file;
+mod limits;
 pub(crate) mod load;
 mod meetings;
 mod member_table;
@@ -38,7 +39,7 @@ mod organisation;
 
 pub use crate::edits::{ChangeSet, Edits};
 pub use accountability::{Audit, Complaints, Dismissal, Instalments, ProposedFile, Recovery, Sanctions, Trigger};
-pub use calendar::Dates;
+pub use calendar::{Dates, DayOfYear, PerCalendar};
 pub use catalogue::{CATALOGUE, PLACEHOLDERS, Term, inline};
 pub use changes::{Among, Bounds, Change, Conditions, Effect, Headcount, Movement, Pending, Recent, Survey};
 use diagnostics::{ambiguous_numbers, error_messages, key_examples, problem, syntax_hints};
@@ -47,6 +48,8 @@ pub(crate) use estimates::{expected_merit, outlook};
 use estimates::{resource_demand, timing};
 pub use file::adversary::{AdversaryFile, InsidersFile};
 pub use folkmoot_base::dice::Distribution;
+pub use limits::Limit;
+pub(crate) use limits::{Approvers, Period};
 pub use meetings::{Convening, Meetings};
 pub(crate) use meetings::{Reconvening, Schedule, SpecialMeetings};
 pub use membership::{Lending, Membership};
@@ -67,8 +70,7 @@ pub use resource_demand::{Demand, MOST_MEMORY, MOST_RUNS, MOST_TICKS};
 pub use schema::json_schema;
 pub use set::{NONE, UNCHANGED, edited};
 pub use shared_defaults::describe_value_unit;
-pub(crate) use spending::approver_after;
-pub use spending::{Income, Limit, SpendingControl, TreasuryPolicy, Wallet};
+pub use spending::{Income, SpendingControl, TreasuryPolicy, Wallet};
 use syntax::{document, later_keys, read, retired, set, write};
 pub use timing::Timing;
 pub use variations::{Knob, NO_RUN_READS, knobs, places};
@@ -174,6 +176,8 @@ pub struct Scenario {
     pub versions: Versions,
     /// Whether `value.reference_cost` follows from the streams of proposals, because neither the file nor an edit gives it.
     pub has_default_reference_cost: bool,
+    /// The date of the first day.
+    pub starts_on: DayOfYear,
 }
 
 impl Group {
@@ -324,7 +328,7 @@ pub struct Cell {
     pub pull_back: f64,
     /// Money that the cell decides on alone; `None` for none.
     pub budget: Option<Budget>,
-    /// The most that its work may cost; `None` for no limit.
+    /// The most that its work and purchases may cost; `None` for no limit.
     pub limit: Option<Limit>,
 }
 
@@ -341,7 +345,7 @@ pub struct Source {
     pub pays: Pays,
     /// Whose members bring proposals forward.
     pub body: BodyId,
-    /// Ideas per day, a Poisson stream.
+    /// Ideas per day: a Poisson stream, or the mean if they come on `dates`.
     pub per_day: f64,
     /// Cost, major units.
     pub cost: Distribution,
@@ -363,6 +367,8 @@ pub struct Source {
     pub is_motion: bool,
     /// The body that `own_cell` stands for: that of the cell which does the work, or else `body`.
     pub own_body: BodyId,
+    /// The dates on each of which it brings one proposal; `None` if ideas come at random.
+    pub dates: Option<Dates>,
 }
 
 impl Source {
@@ -386,7 +392,7 @@ pub struct Kind {
     pub admission: Admission,
     /// Whether money can be paid by it.
     pub moves_money: bool,
-    /// The most that can be paid by it; `None` for no limit.
+    /// The most that can be committed by it; `None` for no limit.
     pub limit: Option<Limit>,
     /// Whether it can spend the reserve.
     pub uses_reserve: bool,

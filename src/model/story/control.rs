@@ -3,7 +3,7 @@
 use super::Names;
 use super::words::{exact_money, joined, list};
 use crate::control::{ABOVE_LIMIT, Coalitions, Control, Motion, NO_MEMBERS, NOT_COMPUTED, Procedure};
-use crate::scenario::{Dismissal, Pays, Scenario, SpendingControl, Trigger};
+use crate::scenario::{Approvers, Dismissal, Pays, Scenario, SpendingControl, Trigger};
 use folkmoot_base::power::Compound;
 use folkmoot_base::rules::weight::Basis;
 use folkmoot_base::text::{self, capital, is_plural};
@@ -78,13 +78,12 @@ pub fn spending_bounds(scenario: &Scenario, procedure: &Procedure) -> Vec<String
         return found;
     }
     let approvers = scenario.possible_approvers(source, procedure.band.cost());
-    let of_bodies = approvers.iter().flat_map(|approver| scenario.limits_on(source, *approver));
-    for (control, limit) in
-        scenario.limits_on(source, None).chain(of_bodies.filter(|(by, _)| matches!(by, SpendingControl::Body(_))))
-    {
-        let is_avoidable = matches!(control, SpendingControl::Body(_)) && approvers.len() > 1;
+    let bodies = (0..scenario.bodies.len()).map(BodyId::at).filter(|id| approvers.iter().any(|by| by.includes(*id)));
+    let of_bodies = bodies.filter_map(|id| Some((SpendingControl::Body(id), scenario.bodies[id.idx()].limit?)));
+    for (control, limit) in scenario.limits_on(source, Approvers::default()).chain(of_bodies) {
+        let is_avoidable = matches!(control, SpendingControl::Body(id) if !approvers.iter().all(|by| by.includes(id)));
         let each = limit.request.filter(|_| is_avoidable).map(|most| format!("{} a proposal", money(most)));
-        let total = limit.amount.zip(limit.every).map(|(most, every)| format!("{} in each period of {every}", money(most)));
+        let total = super::limit_words::totals(limit, &money);
         let (amounts, when) =
             (Vec::from_iter(each.into_iter().chain(total)), if is_avoidable { ", if it approves last" } else { "" });
         found.extend((!amounts.is_empty()).then(|| capital(&format!("{} allows {}{when}.", called(control), list(&amounts)))));

@@ -79,13 +79,14 @@ impl Scene<'_> {
         let limit = match control {
             SpendingControl::Reserve => return "it would break into the reserve".to_owned(),
             SpendingControl::Wallet(_) => return format!("{name} does not cover it"),
-            SpendingControl::Kind(kind) => scenario.kinds[kind.idx()].limit,
-            SpendingControl::Cell(cell) => scenario.cells[cell.idx()].limit,
-            SpendingControl::Body(body) => scenario.bodies[body.idx()].limit,
+            SpendingControl::Kind(_) | SpendingControl::Cell(_) | SpendingControl::Body(_) => scenario.limit_of(control),
         };
+        let whose = if limit.is_some_and(|limit| limit.per_member.is_some()) { " for its proposer" } else { "" };
+        let when =
+            limit.and_then(|limit| limit.within).map_or("in this period".to_owned(), |time| format!("after the last {time}"));
         match limit.and_then(|limit| limit.request).filter(|largest| self.world.proposals().cost()[p.idx()] > *largest) {
             Some(largest) => format!("it exceeds {name}, {} a proposal", self.names.fmt_money(largest)),
-            None => format!("it exceeds what is left in this period under {name}"),
+            None => format!("it exceeds what is left{whose} {when} under {name}"),
         }
     }
 

@@ -14,7 +14,7 @@ pub(super) fn controls(scenario: &Scenario, source: &Source) -> Vec<String> {
     let mut said = Vec::from_iter(kind.limit.map(|limit| format!("spending is limited to {}", limit_text(scenario, limit))));
     for cell in &scenario.cells {
         let who = scenario.people(cell.group.idx());
-        said.extend(cell.limit.map(|limit| format!("the {who} may spend {}", limit_text(scenario, limit))));
+        said.extend(cell.limit.map(|limit| format!("the {who} may commit {}", limit_text(scenario, limit))));
     }
     for body in &scenario.bodies {
         let name = scenario.called(&body.name);
@@ -52,8 +52,10 @@ fn time(scenario: &Scenario, period: Length) -> String {
 /// `€5 000 a request and €20 000 every 90 days`.
 fn limit_text(scenario: &Scenario, limit: Limit) -> String {
     let each = limit.request.map(|largest| format!("{} a request", money(scenario, largest)));
-    let total =
-        limit.amount.zip(limit.every).map(|(most, every)| format!("{} every {}", money(scenario, most), time(scenario, every)));
+    let total = match limit.amount.zip(limit.every).filter(|_| limit.per_member.is_none()) {
+        Some((most, every)) => Some(format!("{} every {}", money(scenario, most), time(scenario, every))),
+        None => super::limit_words::totals(limit, &|amount| money(scenario, amount)),
+    };
     list(&Vec::from_iter(each.into_iter().chain(total)))
 }
 

@@ -23,6 +23,7 @@ mod control_summary;
 mod event_fields;
 mod event_grouping;
 mod event_sentences;
+mod limit_words;
 mod member_actions;
 mod minutes;
 mod names;

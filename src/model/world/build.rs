@@ -37,7 +37,7 @@ impl<'s> World<'s> {
             delegates, drawn_panel, reading_queue, agendas,
             arrivals, open_proposals, stage_queues, objections, review_shortlist, rounds, incumbents, participation,
             pivot_buffers, treasury, stakes, teams, random_walks,
-            funder_influence, sentiment, concerns, exits, capture_monitor, adversary, admission_queue, deadlocks, period_totals,
+            funder_influence, sentiment, concerns, exits, capture_monitor, adversary, admission_queue, deadlocks, commitments,
             instalments, cases, removals, activity, acting_deputies, roster, changes, chronicle, forecast
         })
     }
@@ -49,7 +49,7 @@ impl<'s> World<'s> {
             rounds: take(&mut self.rounds).map(Rounds::restarted).or_else(|| Rounds::of(self.root)),
             ..emptied!(self as World:
                 parties, proposals, finished_reads, events, arrivals, objections, funder_influence, concerns, exits,
-                capture_monitor, adversary, admission_queue, deadlocks, period_totals, instalments, cases, removals, activity, acting_deputies, roster, changes, chronicle;
+                capture_monitor, adversary, admission_queue, deadlocks, commitments, instalments, cases, removals, activity, acting_deputies, roster, changes, chronicle;
                 states, routes, ideal_points, seats, elected_seats, delegates, drawn_panel, reading_queue, agendas, open_proposals,
                 stage_queues, review_shortlist, incumbents, participation,
                 pivot_buffers, treasury, stakes, teams, random_walks, sentiment, forecast;
@@ -92,7 +92,11 @@ impl<'s> World<'s> {
         let days = scenario.clock.days(scenario.horizon);
         let rates = scenario.all_versions().map(|(.., rules)| rules.sources.iter().map(|source| source.per_day).sum::<f64>());
         let expected = rates.fold(0.0, f64::max) * days;
-        self.proposals.make_room((expected + 6.0 * math::sqrt(expected) + 16.0) as usize);
+        let n_proposals = (expected + 6.0 * math::sqrt(expected) + 16.0) as usize;
+        self.proposals.make_room(n_proposals);
+        if self.features.period_limits {
+            self.commitments.make_room(n_proposals);
+        }
     }
 
     fn init_treasury(&mut self) {

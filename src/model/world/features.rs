@@ -8,6 +8,8 @@ pub(crate) struct Features {
     pub elections: bool,
     /// Tranches, income, budgets or wallets.
     pub recurring_money: bool,
+    /// Spending limits with a total per period.
+    pub period_limits: bool,
     /// Complaints against holders of an office.
     pub complaints: bool,
     pub special_meetings: bool,
@@ -34,6 +36,7 @@ impl Features {
         Features {
             elections: in_body(&|body| body.elected.is_some()),
             recurring_money: tranches || has_income || has_budgets || in_body(&|body| body.wallet.is_some()),
+            period_limits: in_rules(&|rules| rules.limits().any(|limit| limit.period().is_some())),
             complaints: in_body(&|body| body.complaints.is_some()),
             special_meetings: in_body(&|body| body.meets.iter().any(|Meetings { convening, .. }| convening.special.is_some())),
             independent_readers: in_group(&|group| group.alone),

@@ -106,7 +106,7 @@ pub struct World<'s> {
 
     // Money, work, and where they lead.
     treasury: money::treasury::Treasury,
-    period_totals: money::limits::PeriodTotals,
+    commitments: money::commitments::Commitments,
     instalments: money::instalments::DueInstalments,
     stakes: money::stakes::Stakes,
     teams: Vec<work::cells::Team>,

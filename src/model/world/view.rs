@@ -329,16 +329,17 @@ impl<'w> View<'w> {
     /// Whether a party that has given no notice may give it today. Whoever works for the adversary stays where the money is.
     pub fn may_give_notice(&self, party: PartyId) -> bool {
         let world = self.world;
-        let may = |right: &Exit| right.takes_notice(world.now) && !(right.bound_by_yes && world.has_pending_approval(party));
         let Parties { active, on_notice, bought, .. } = &world.parties;
         let is_there = active[party.idx()] && !on_notice[party.idx()] && !bought[party.idx()];
-        is_there && may(&world.scenario.organisation.exit)
+        is_there && world.do_terms_allow_notice(party)
     }
 
     /// Whether a party has given notice and may take it back.
     #[inline]
     pub fn may_take_notice_back(&self, party: PartyId) -> bool {
-        let may = |right: &Exit| right.notice.retractable && self.world.exit_notice_of(party).is_some_and(|notice| !notice.bound);
+        let is_free =
+            || self.world.exit_notice_of(party).is_some_and(|it| !it.bound && it.reason != crate::event::Reason::Planned);
+        let may = |right: &Exit| right.notice.retractable && is_free();
         !self.world.exits.notices().is_empty() && may(self.world.exit_terms(party))
     }
 

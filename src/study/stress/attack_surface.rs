@@ -182,7 +182,7 @@ fn sole_authority(scenario: &Scenario, target: &Target, kind: &Kind, (group, own
 fn spending_ceilings(scenario: &Scenario, kind: &Kind, own: BodyId, funds: Money) -> Vec<Money> {
     let approvers = kind.route.iter().filter_map(|stage| scenario.bodies[stage.decider.body(own)?.idx()].limit);
     let cell = scenario.cells.iter().find(|cell| cell.body == own).and_then(|cell| cell.limit);
-    let limits = approvers.chain(kind.limit).chain(cell).filter_map(|limit| limit.request.into_iter().chain(limit.amount).min());
+    let limits = approvers.chain(kind.limit).chain(cell).filter_map(folkmoot_model::scenario::Limit::largest_cost);
     let others =
         [scenario.bodies[own.idx()].wallet.map(|wallet| wallet.amount), kind.instalments.and_then(|terms| terms.cost_above)];
     let all = limits.chain(others.into_iter().flatten()).filter(|sum| *sum > Money(0) && *sum < funds);

@@ -82,6 +82,23 @@ struct Holder {
     demand: Demand,
 }
 
+impl Holder {
+    /// Whether another period could loosen its limit, or would take it off the calendar.
+    fn keeps_period(&self) -> bool {
+        self.limit.is_some_and(|limit| limit.per.is_some() || limit.within.is_some() || limit.per_member.is_some())
+    }
+
+    /// A lower total in the period that its limit has.
+    fn lower_total(&self, scenario: &Scenario, margin: f64) -> Option<Amendment> {
+        let limit = self.limit.filter(|_| self.keeps_period())?;
+        let amount =
+            Some(self.demand.within(limit.period_days()?, margin)).filter(|new| limit.amount.is_none_or(|old| *new < old))?;
+        let words =
+            format!("the limit for {} allows a total of {} in its period", self.name, format::money(&scenario.currency, amount));
+        Some(Amendment::new(words, format!("{}.limit.amount", self.path), amount.major().to_string()))
+    }
+}
+
 /// Every kind that can pay, or an adversary would turn to the one left out. One that honest members do not use is sized like the
 /// smallest that they do.
 fn paying_kinds(scenario: &Scenario) -> Vec<Holder> {
@@ -118,7 +135,7 @@ fn period_limits(scenario: &Scenario, (days, margin): (u32, f64)) -> Vec<Amendme
         let mut amounts: Vec<_> = holders.iter().map(|holder| (holder, holder.demand.within(days.into(), margin))).collect();
         amounts.retain(|(holder, amount)| {
             let old = holder.limit.and_then(|limit| Some(limit.amount?.major() / limit.every?.in_days()));
-            old.is_none_or(|per_day| amount.major() < per_day * f64::from(days))
+            !holder.keeps_period() && old.is_none_or(|per_day| amount.major() < per_day * f64::from(days))
         });
         let edits = |(holder, amount): &(&Holder, Money)| {
             [("amount", amount.major().to_string()), ("every", format!("\"{days} days\""))]
@@ -130,13 +147,13 @@ fn period_limits(scenario: &Scenario, (days, margin): (u32, f64)) -> Vec<Amendme
     let (kinds, all) = (paying_kinds(scenario), Demand::of(scenario, |_| true).unwrap_or_default());
     let is_distinct = |holder: &Holder| kinds.len() > 1 || holder.demand.per_day < all.per_day;
     let cells = scenario.cells.iter().enumerate().filter_map(|(at, cell)| {
-        let demand = Demand::of(scenario, |source| source.cell().is_some_and(|own| own.idx() == at))?;
+        let buys = |source: &Source| source.pays == Pays::AtOnce && source.body == cell.body;
+        let demand = Demand::of(scenario, |source| buys(source) || source.cell().is_some_and(|own| own.idx() == at))?;
         Some(Holder { path: format!("cells.{}", cell.name), name: scenario.called(&cell.name), limit: cell.limit, demand })
     });
-    let mut drafts = vec![
-        limit(&kinds, "the organisation may pay", kinds.len() > 1),
-        limit(&cells.filter(is_distinct).collect::<Vec<_>>(), "work may cost", true),
-    ];
+    let cells = Vec::from_iter(cells.filter(|cell| is_distinct(cell) || cell.keeps_period()));
+    let mut drafts = vec![limit(&kinds, "the organisation may commit", kinds.len() > 1), limit(&cells, "work may cost", true)];
+    drafts.extend(kinds.iter().chain(&cells).filter_map(|holder| holder.lower_total(scenario, margin)));
     for (at, body) in scenario.bodies.iter().enumerate().filter(|(_, body)| body.kind != BodyKind::Cell) {
         let costs = |source: &Source| [0.1, 0.5, SHARE_ALLOWED].map(|share| rounded_up(source.cost.quantile(share)));
         let approves =
@@ -145,6 +162,7 @@ fn period_limits(scenario: &Scenario, (days, margin): (u32, f64)) -> Vec<Amendme
         let verb = format!("the {name} may approve");
         let holder = Demand::of(scenario, approves).map(|demand| Holder { path, name, limit: body.limit, demand });
         let shares_work = scenario.kinds.iter().any(|kind| kind.route.iter().any(|stage| stage.guard.cost_above.is_some()));
+        drafts.extend(holder.as_ref().and_then(|holder| holder.lower_total(scenario, margin)));
         drafts.push(limit(holder.filter(|holder| shares_work || is_distinct(holder)).as_slice(), &verb, false));
     }
     drafts

@@ -1,8 +1,11 @@
 //! What follows a payment or a discovered theft, tested through the engine on variants of one small organisation.
 
 mod behaviour;
+mod budgets;
 mod judgement;
+mod limits;
 mod no_harm;
+mod notice;
 mod offices;
 mod payments;
 mod sanctions;

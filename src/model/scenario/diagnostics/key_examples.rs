@@ -4,7 +4,7 @@ use crate::scenario::schema::{SCHEMA, ways};
 use serde_json::Value;
 
 /// Paths, where `*` stands for any name, and what may stand there.
-const EXAMPLE_VALUES: [(&str, &str); 120] = [
+const EXAMPLE_VALUES: [(&str, &str); 121] = [
     ("question", "\"Does a longer window protect us?\""),
     ("without", "\"decisions.operational.route.vote\""),
     ("horizon", "\"2 years\""),
@@ -47,6 +47,7 @@ const EXAMPLE_VALUES: [(&str, &str); 120] = [
     ("proposals.*.body", "\"board\""),
     ("proposals.*.kind", "\"operational\""),
     ("proposals.*.arrivals", "\"2 per month\""),
+    ("proposals.*.months", "[\"January\"]"),
     ("proposals.*.size", "5_000"),
     ("proposals.*.refills", "\"makers\""),
     ("proposals.*.admits", "\"partners\""),

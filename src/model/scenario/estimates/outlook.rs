@@ -71,7 +71,7 @@ impl Scenario {
         let sends_away = |(at, start): (usize, &Option<Ticks>)| {
             let mut needed = self.with_prerequisites(ChangeId::at(at)).iter().map(|change| &self.changes[change.idx()]);
             start.is_some_and(|start| Some(start) >= came && start <= now)
-                && self.changes[at].effects.contains(&Effect::Leaves(Movement { group, count: None }))
+                && self.changes[at].effects.contains(&Effect::Leaves(Movement { group, count: None, notice: false }))
                 && needed.all(|change| change.when.is_empty() && change.chance.is_none() && change.proposed.is_none())
         };
         came.is_some() && !starts.iter().enumerate().any(sends_away)
@@ -81,7 +81,7 @@ impl Scenario {
     fn arrivals(&self, id: GroupId, starts: &[Option<Ticks>]) -> Vec<(Ticks, u32)> {
         let group = &self.groups[id.idx()];
         let brought = self.changes.iter().zip(starts).filter_map(|(change, start)| {
-            let founds = change.effects.contains(&Effect::Joins(Movement { group: id, count: None }));
+            let founds = change.effects.contains(&Effect::Joins(Movement { group: id, count: None, notice: false }));
             Some(((*start)?, self.n_brought(change, id))).filter(|(at, count)| *at < self.horizon && (founds || *count > 0))
         });
         (!group.membership.later).then_some((Ticks(0), group.count)).into_iter().chain(brought).collect()

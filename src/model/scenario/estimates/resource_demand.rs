@@ -157,8 +157,8 @@ fn proposal_streams(scenario: &Scenario) -> Vec<Stream> {
     };
     let of_source = |(at, source): (usize, &crate::scenario::Source)| {
         let of_cell = scenario.cells.iter().any(|cell| cell.name == source.name);
-        let path =
-            if of_cell { format!("cells.{}.work.arrivals", source.name) } else { format!("proposals.{}.arrivals", source.name) };
+        let key = if source.dates.is_some() { "months" } else { "arrivals" };
+        let path = if of_cell { format!("cells.{}.work.{key}", source.name) } else { format!("proposals.{}.{key}", source.name) };
         let submitted = if source.per_day > 0.0 { submitted_by(scenario, source).0 } else { 0.0 };
         let first = stream(path, source.per_day, submitted, horizon, source.kind);
         let faster = scenario.all_versions().filter(|(.., rules)| rules.sources[at].per_day > source.per_day);

@@ -1,7 +1,7 @@
 //! What limits, wallets and the reserve allow, whatever members do.
 
 use crate::scenario::resolve::reference_cost::median_of_mixture;
-use crate::scenario::{Pays, Scenario, Source, SpendingControl, approver_after};
+use crate::scenario::{Approvers, Pays, Scenario, Source, SpendingControl};
 use folkmoot_base::rules::route::{self, Ending, Step};
 use folkmoot_base::units::{BodyId, Money};
 use std::collections::BTreeSet;
@@ -25,19 +25,20 @@ impl Scenario {
         median.map_or(Money(1), |cost| Money((cost * Money::MAJOR as f64).round() as u64))
     }
 
-    /// Returns every body that can be the last to approve a proposal of this source and cost, on any way through its route.
-    /// `None` stands for a way on which no body does.
-    pub(crate) fn possible_approvers(&self, source: &Source, cost: Money) -> BTreeSet<Option<BodyId>> {
+    /// Returns the approvers of a proposal of this source and cost, for every way through its route.
+    pub(crate) fn possible_approvers(&self, source: &Source, cost: Money) -> BTreeSet<Approvers> {
         let route = &self.kinds[source.kind.idx()].route;
-        let (mut found, mut seen, mut open) = (BTreeSet::new(), BTreeSet::new(), vec![(route::begin(route, cost), None)]);
+        let (mut found, mut seen, mut open) =
+            (BTreeSet::new(), BTreeSet::new(), vec![(route::begin(route, cost), Approvers::default())]);
         while let Some((step, before)) = open.pop() {
             match step {
                 Step::Passed => _ = found.insert(before),
                 Step::Enter(id) | Step::Escalate(id) if seen.insert((id, before)) => {
-                    let approver = approver_after(&route[id.idx()], source.own_body, before);
                     open.extend(route::bypass(route, step, cost).map(|step| (step, before)));
                     let next = |ending| route::advance(route, id, ending, cost, u8::MAX);
-                    open.extend(Ending::ALL.map(|ending| (next(ending), if ending == Ending::Pass { approver } else { before })));
+                    open.extend(
+                        Ending::ALL.map(|ending| (next(ending), before.after(&route[id.idx()], source.own_body, ending))),
+                    );
                 }
                 _ => {}
             }
@@ -52,8 +53,7 @@ impl Scenario {
         let wallet = wallet.and_then(|body| Some((self.bodies[body.idx()].wallet?.amount, SpendingControl::Wallet(body))));
         let lowest = |approver| {
             let limits = self.limits_on(source, approver);
-            let amounts =
-                limits.filter_map(|(control, limit)| Some((limit.request.into_iter().chain(limit.amount).min()?, control)));
+            let amounts = limits.filter_map(|(control, limit)| Some((limit.largest_cost()?, control)));
             amounts.chain(wallet).min_by_key(|(amount, _)| *amount)
         };
         let by_approver: Option<Vec<_>> = self.possible_approvers(source, cost).into_iter().map(lowest).collect();

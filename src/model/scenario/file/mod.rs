@@ -63,8 +63,8 @@ pub struct ScenarioFile {
     /// day.
     #[serde(default = "default_days::<1>")]
     pub tick: Length,
-    /// Calendar date of the first day, such as `"1 April"`, for meetings and windows in named `months`; every year has 365 days.
-    /// Absent: 1 January.
+    /// Calendar date of the first day, such as `"1 April"`, for named `months` and for limits `per` calendar period; every
+    /// year has 365 days. Absent: 1 January.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub starts_on: Option<String>,
     /// Initial period that is excluded from all metrics. Default: 0 days.

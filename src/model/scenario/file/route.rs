@@ -38,8 +38,8 @@ pub struct DecisionFile {
     /// unless only amendments, dismissals or removals use it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub moves_money: Option<bool>,
-    /// The most that this kind of decision can pay. A proposal above `request` is rejected when it is submitted; one that would
-    /// exceed `amount` is not paid. Absent: no limit.
+    /// The most that this kind of decision can commit. A proposal above `request` is rejected when it is submitted; one that
+    /// would exceed a total ends unfunded. Absent: no limit.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub limit: Option<Limit>,
     /// Whether this kind of decision can spend the treasury's `reserve`. Default: false.

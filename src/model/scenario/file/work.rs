@@ -60,8 +60,9 @@ pub struct BodyFile {
     /// them active again. Absent: never.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub inactive: Option<crate::scenario::Inactivity>,
-    /// The most that the body may approve. It applies unless another body votes on the proposal or consents to it later; a
-    /// proposal above it is not paid. Absent: no limit.
+    /// The most that the body may approve. It also covers what goes on without the body's approval, as after a missed quorum.
+    /// It applies unless another body votes for the proposal or consents to it later; a proposal above it ends unfunded.
+    /// Absent: no limit.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub limit: Option<Limit>,
     /// All the money that the body's own proposals can spend. Absent: they draw on the common pool.
@@ -112,7 +113,8 @@ pub struct CellFile {
     /// pool. Absent: none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub budget: Option<Budget>,
-    /// The most that the cell's work may cost, whoever approves it. Absent: no limit.
+    /// The most that the cell may commit to its work and to the purchases that it proposes, whoever approves them.
+    /// Absent: no limit.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub limit: Option<Limit>,
     /// All the money that the cell's work can spend. Absent: it draws on the common pool.
@@ -175,8 +177,17 @@ pub struct ProposalsFile {
     /// What the cost of an accepted proposal is spent on. Default: `nothing`.
     #[serde(default)]
     pub pays: Pays,
-    /// Rate at which ideas for proposals arise, as a Poisson process: `"2 per month"`, or a number per day.
-    pub arrivals: Rate,
+    /// Rate at which ideas for proposals arise, as a Poisson process: `"2 per month"`, or a number per day. Absent: they follow
+    /// `months`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub arrivals: Option<Rate>,
+    /// Calendar months with exactly one proposal each, in place of `arrivals`, such as `["January"]` for a yearly budget; see
+    /// `starts_on`. The proposer does not withhold it, whatever `selective` says. Absent: they follow `arrivals`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub months: Option<Vec<String>>,
+    /// Day of those `months` on which the proposal is submitted, 1 to 31; a shorter month uses its last day. Absent: the 1st.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub day: Option<u32>,
     /// Cost of a proposal, in currency units.
     pub size: Law,
     /// Merit, in standard deviations of honest merit. Default: normal with mean 0.5 and deviation 1, assumed.
@@ -208,6 +219,13 @@ pub struct ProposalsFile {
     /// no work is needed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub done_by: Option<String>,
+}
+
+impl ProposalsFile {
+    /// Returns the mean number of ideas a day.
+    pub fn per_day(&self) -> f64 {
+        self.arrivals.map_or_else(|| self.months.as_ref().map_or(0, Vec::len) as f64 / 365.0, Rate::per_day)
+    }
 }
 
 with_defaults! {

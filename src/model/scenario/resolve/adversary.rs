@@ -37,6 +37,7 @@ impl Resolver<'_, '_> {
             body: body.unwrap_or(BodyId(0)),
             own_body: body.unwrap_or(BodyId(0)),
             per_day: 0.0,
+            dates: None,
             cost: Distribution::Fixed(0.0),
             merit: adversary.merit.0,
             risk: adversary.risk.0,

@@ -113,9 +113,13 @@ impl Resolver<'_, '_> {
     }
 
     fn resolve_effect(&mut self, path: &str, effect: &Effect<String, String, Vec<Number>>, change: &ChangeFile) -> Effect {
-        let mut movement = |key: &str, Movement { group, count }: &Movement<String>| {
+        let mut movement = |key: &str, Movement { group, count, notice }: &Movement<String>| {
+            if *notice && key == "joins" {
+                let hint = "remove `notice`; `votes_after` makes newcomers wait for a seat";
+                self.error_hint(&format!("{path}.joins.notice"), "expected `notice` only in `leaves`, found it in `joins`", hint);
+            }
             self.check_positive(&format!("{path}.{key}.count"), "member", *count, "omit `count` for all");
-            Movement { group: self.group_id(&format!("{path}.{key}.group"), group), count: *count }
+            Movement { group: self.group_id(&format!("{path}.{key}.group"), group), count: *count, notice: *notice }
         };
         match effect {
             Effect::Joins(joining) => Effect::Joins(movement("joins", joining)),

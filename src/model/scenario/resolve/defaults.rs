@@ -47,7 +47,7 @@ fn bar_payments_by_motion_kinds(file: &mut ScenarioFile) {
 
 fn reference_cost(file: &ScenarioFile) -> f64 {
     let work = file.cells.0.iter().filter_map(|(_, cell)| cell.work.as_ref()).map(|work| (work.arrivals.per_day(), work.size.0));
-    let streams = file.proposals.0.iter().map(|(_, stream)| (stream.arrivals.per_day(), stream.size.0));
+    let streams = file.proposals.0.iter().map(|(_, stream)| (stream.per_day(), stream.size.0));
     median_of_mixture(&work.chain(streams).collect::<Vec<_>>()).unwrap_or(1.0)
 }
 

@@ -1,10 +1,12 @@
-//! Resolves meetings, submission windows and the calendar that they follow.
+//! Resolves meetings, submission windows, the dates of proposals and the calendar that they follow.
 
 use super::Resolver;
 use crate::scenario::calendar::{Calendar, Dates, MONTHS, month_named, parse_date};
 use crate::scenario::error_messages::nearest_or_all;
+use crate::scenario::file::ProposalsFile;
 use crate::scenario::file::meetings::{MeetsFile, ReconveneFile, SpecialFile, WindowsFile};
 use crate::scenario::meetings::{Convening, Meetings, Reconvening, Schedule, SpecialMeetings};
+use folkmoot_base::rules::{Defect, Flaw};
 use folkmoot_base::units::Ticks;
 
 /// The day of the month on which a body meets unless the file says otherwise.
@@ -91,10 +93,34 @@ impl Resolver<'_, '_> {
         Dates::windows(self.calendar(), self.resolve_months(path, &windows.months), windows.lasts.map(|lasts| lasts.0))
     }
 
-    fn resolve_schedule(&mut self, path: &str, meets: &MeetsFile) -> Schedule {
-        match meets.day {
-            Some(_) if meets.months.is_none() => {
-                let hint = "write `months = [\"May\"]` in place of `every`, or remove `day`";
+    /// Returns the dates of a stream that has `months` in place of `arrivals`.
+    pub(super) fn resolve_stream_dates(&mut self, path: &str, stream: &ProposalsFile) -> Option<Dates> {
+        self.check_day(path, stream.day, stream.months.is_some(), "arrivals");
+        match (stream.arrivals, &stream.months) {
+            (None, None) => {
+                let hint = "write `arrivals = \"2 per month\"`, or `months = [\"January\"]` for one proposal on each date";
+                self.error_hint(path, "missing key `arrivals`", hint);
+            }
+            (Some(_), Some(_)) => {
+                self.error_hint(&format!("{path}.months"), "expected `arrivals` or `months`, found both", "remove one of them");
+            }
+            _ => {}
+        }
+        let dates = Dates::days(self.calendar(), self.resolve_months(path, stream.months.as_ref()?), stream.day.unwrap_or(1));
+        if dates.next_start_ms(0) >= self.file.horizon.0 && self.is_fully_parsed {
+            let message =
+                format!("nothing is proposed: a run starts on {}, and ends before the first date", dates.calendar.first_date());
+            let hint = "lengthen the `horizon`, or set `starts_on`";
+            self.report_defects([Defect::new(Flaw::UnreachableStage, format!("{path}.months"), message, hint)]);
+        }
+        Some(dates)
+    }
+
+    /// * `other`: the key that `months` would replace.
+    fn check_day(&mut self, path: &str, day: Option<u32>, has_months: bool, other: &str) {
+        match day {
+            Some(_) if !has_months => {
+                let hint = format!("write `months = [\"May\"]` in place of `{other}`, or remove `day`");
                 self.error_hint(&format!("{path}.day"), "expected `months` beside `day`, found none", hint);
             }
             Some(day) if !(1..=31).contains(&day) => {
@@ -103,6 +129,10 @@ impl Resolver<'_, '_> {
             }
             _ => {}
         }
+    }
+
+    fn resolve_schedule(&mut self, path: &str, meets: &MeetsFile) -> Schedule {
+        self.check_day(path, meets.day, meets.months.is_some(), "every");
         match (meets.every, &meets.months) {
             (Some(_), None) => Schedule::Periodic,
             (Some(_), Some(_)) => {
@@ -187,7 +217,7 @@ impl Resolver<'_, '_> {
         if months.is_empty() { vec![0] } else { months }
     }
 
-    fn calendar(&self) -> Calendar {
+    pub(super) fn calendar(&self) -> Calendar {
         let first_day = self.file.starts_on.as_deref().and_then(parse_date).unwrap_or_default();
         Calendar { first_day, tick_ms: self.file.tick.0.max(1) }
     }

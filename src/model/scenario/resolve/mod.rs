@@ -140,6 +140,7 @@ impl Resolver<'_, '_> {
             seed: file.seed.0,
             replicates: file.replicates,
             clock: Clock { tick_ms: file.tick.0.max(1) },
+            starts_on: file.starts_on.clone().and_then(|date| date.try_into().ok()).unwrap_or_default(),
             horizon: self.durations.ticks("horizon", file.horizon),
             warm_up: self.durations.ticks("warm_up", file.warm_up),
             report_every: self.durations.ticks("report_every", file.report_every),

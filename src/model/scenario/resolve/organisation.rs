@@ -2,10 +2,11 @@
 
 use super::Resolver;
 use crate::scenario::file::Length;
+use crate::scenario::membership::default_exit;
 use crate::scenario::{Budget, Distribution, Group, Organisation, Participation, Source, Tranches};
 use folkmoot_base::rules::exit::{Charging, ForkRight, Notice, Takes, Window};
 use folkmoot_base::rules::{Exit, Reputation};
-use folkmoot_base::units::{Ratio, Ticks, Weight};
+use folkmoot_base::units::{Ratio, Weight};
 
 impl Resolver<'_, '_> {
     /// Everything about money, trust, exit and the adversary.
@@ -21,7 +22,7 @@ impl Resolver<'_, '_> {
         Organisation {
             exit: match &file.exit {
                 Some(exit) => self.resolve_exit(exit, groups),
-                None => self.resignation_exit_rule(),
+                None => default_exit(self.file.tick.0),
             },
             protest: file.protest.as_ref().map(|protest| self.resolve_protest(protest)),
             reputation: file.reputation.as_ref().map(|reputation| self.resolve_reputation(reputation, groups)),
@@ -65,12 +66,6 @@ impl Resolver<'_, '_> {
     pub(super) fn resolve_budget(&mut self, path: &str, budget: Option<Budget>) -> Option<Budget> {
         self.positive_ticks(&format!("{path}.every"), budget?.every);
         budget
-    }
-
-    /// Whoever resigns gives as much notice as anybody does unless the file says otherwise, in whole ticks.
-    fn resignation_exit_rule(&self) -> Exit {
-        let ticks = Notice::<Length>::default().length.0.div_ceil(self.file.tick.0.max(1));
-        Exit::resigning(Ticks(u32::try_from(ticks).unwrap_or(u32::MAX)))
     }
 
     fn resolve_exit(&mut self, exit: &Exit<Length>, groups: &[Group]) -> Exit {

@@ -35,10 +35,10 @@ impl Shared {
             let streams = || file.proposals.0.iter().map(|(_, stream)| stream);
             for group in streams().filter_map(|stream| stream.admits.as_ref()) {
                 let admitting = streams().filter(|stream| stream.admits.as_ref() == Some(group));
-                shared.applications.push((group.clone(), admitting.map(|stream| stream.arrivals.per_day()).sum()));
+                shared.applications.push((group.clone(), admitting.map(|stream| stream.per_day()).sum()));
             }
-            let work = file.cells.0.iter().filter_map(|(_, cell)| cell.work.as_ref()).map(|work| work.arrivals);
-            shared.has_arrivals |= work.chain(streams().map(|stream| stream.arrivals)).any(|rate| rate.count > 0.0);
+            let work = file.cells.0.iter().filter_map(|(_, cell)| cell.work.as_ref()).map(|work| work.arrivals.per_day());
+            shared.has_arrivals |= work.chain(streams().map(|stream| stream.per_day())).any(|per_day| per_day > 0.0);
         }
         shared
     }

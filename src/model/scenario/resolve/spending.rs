@@ -4,29 +4,55 @@ use super::Resolver;
 use crate::scenario::file::ProposalsFile;
 use crate::scenario::{Body, Distribution, Group, Limit, Pays, TreasuryPolicy, Wallet};
 use folkmoot_base::rules::weight::Measure;
+use folkmoot_base::rules::{Defect, Flaw};
 use folkmoot_base::units::{BodyId, Money};
 
 impl Resolver<'_, '_> {
     pub(super) fn resolve_limit(&mut self, path: &str, limit: Option<Limit>) -> Option<Limit> {
-        let Limit { request, amount, every } = limit?;
-        for (key, money) in [("request", request), ("amount", amount)] {
+        let Limit { request, amount, every, per, year_starts, within, per_member } = limit?;
+        for (key, money) in [("request", request), ("amount", amount), ("per_member", per_member)] {
             money.into_iter().for_each(|money| self.check_amount(&format!("{path}.{key}"), money, "omit the key for no limit"));
         }
-        match (amount, every) {
-            (Some(_), Some(every)) => _ = self.positive_ticks(&format!("{path}.every"), every),
-            (Some(_), None) => {
-                let hint = "add the length of a period, as in `every = \"90 days\"`; `request` limits a single proposal";
-                self.error_hint(&format!("{path}.amount"), "expected `every` beside `amount`, found none", hint);
+        for (key, length) in [("every", every), ("within", within)] {
+            length.into_iter().for_each(|length| _ = self.positive_ticks(&format!("{path}.{key}"), length));
+        }
+        let periods = [every.and(Some("every")), per.and(Some("per")), within.and(Some("within"))];
+        match (
+            amount.and(Some("amount")).or(per_member.and(Some("per_member"))),
+            &Vec::from_iter(periods.into_iter().flatten())[..],
+        ) {
+            (_, [one, other, ..]) => {
+                let hint = "remove one of them; for a second period, put another `limit` on the kind, the cell or the body";
+                self.error_hint(&format!("{path}.{other}"), format!("expected `{one}` or `{other}`, found both"), hint);
             }
-            (None, Some(_)) => {
-                let hint = "add the total for a period, as in `amount = 100_000`, or remove `every`";
-                self.error_hint(&format!("{path}.every"), "expected `amount` beside `every`, found none", hint);
+            (Some(total), []) => {
+                let hint = "add a period: `every = \"90 days\"`, `per = \"quarter\"` of the calendar, or a rolling \
+                            `within = \"90 days\"`; `request` limits a single proposal";
+                self.error_hint(&format!("{path}.{total}"), format!("expected `every` beside `{total}`, found none"), hint);
             }
-            (None, None) if request.is_none() => {
+            (None, [period]) => {
+                let hint =
+                    format!("add the total for a period, as in `amount = 100_000` or `per_member = 5_000`, or remove `{period}`");
+                self.error_hint(&format!("{path}.{period}"), format!("expected `amount` beside `{period}`, found none"), hint);
+            }
+            (None, []) if request.is_none() => {
                 let hint = "write `limit = { request = 30_000 }`, or `limit = { amount = 100_000, every = \"90 days\" }`";
                 self.error_hint(path, "expected `request` or `amount`, found neither", hint);
             }
-            (None, None) => {}
+            (Some(_), [_]) | (None, []) => {}
+        }
+        if year_starts.is_some() && per.is_none() {
+            let hint = "write `per = \"year\"` for the period, or remove `year_starts`";
+            self.error_hint(&format!("{path}.year_starts"), "expected `per` beside `year_starts`, found none", hint);
+        }
+        if per_member.zip(amount).is_some_and(|(each, all)| each >= all) {
+            let message = "`per_member` has no effect: it is not below `amount`, the total of all members";
+            self.report_defects([Defect::new(
+                Flaw::IdleControl,
+                format!("{path}.per_member"),
+                message,
+                "lower it, or remove one of them",
+            )]);
         }
         limit
     }

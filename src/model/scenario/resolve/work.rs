@@ -77,7 +77,9 @@ impl Resolver<'_, '_> {
             body,
             kind,
             pays,
-            arrivals,
+            arrivals: Some(arrivals),
+            months: None,
+            day: None,
             size,
             merit,
             risk,
@@ -93,7 +95,7 @@ impl Resolver<'_, '_> {
 
     pub(super) fn resolve_stream(&mut self, path: &str, name: &str, stream: &ProposalsFile) -> Source {
         self.check_distribution_range(&format!("{path}.size"), stream.size.0, f64::INFINITY);
-        self.check_max_amount(&format!("{path}.size"), stream.size.0, self.expected_idea_count(stream.arrivals.per_day()));
+        self.check_max_amount(&format!("{path}.size"), stream.size.0, self.expected_idea_count(stream.per_day()));
         self.check_distribution_range(&format!("{path}.risk"), stream.risk.0, f64::INFINITY);
         self.check_stream_has_cell(path, name, stream);
         self.check_has_proposers(path, name, stream);
@@ -112,11 +114,12 @@ impl Resolver<'_, '_> {
             refills: self.resolve_refill(path, stream),
             is_motion: false,
             body,
-            per_day: stream.arrivals.per_day(),
+            per_day: stream.per_day(),
+            dates: self.resolve_stream_dates(path, stream),
             cost: stream.size.0,
             merit: stream.merit.0,
             risk: stream.risk.0,
-            selective: stream.selective,
+            selective: stream.selective && stream.months.is_none(),
             anticipates: stream.anticipates,
             admits: stream.admits.as_ref().map(|group| self.group_id(&format!("{path}.admits"), group)),
             expels: stream.expels.as_ref().map(|body| self.body_id(&format!("{path}.expels"), body)),

@@ -38,7 +38,7 @@ pub const SETTINGS: [&str; 16] = [
 ];
 
 /// Controls inside a table that can be absent too, each with the number of words before it in its path.
-const CONTROLS: [(usize, &str); 36] = [
+const CONTROLS: [(usize, &str); 38] = [
     (2, "budget"),
     (1, "reserve"),
     (1, "income"),
@@ -46,6 +46,8 @@ const CONTROLS: [(usize, &str); 36] = [
     (1, "dismiss"),
     (1, "recover"),
     (2, "limit"),
+    (3, "per_member"),
+    (3, "year_starts"),
     (2, "wallet"),
     (2, "instalments"),
     (2, "removal"),
@@ -212,6 +214,11 @@ fn remove_exclusive_keys(table: &mut DeTable, path: &[PathSegment], new: &str) {
     let other_schedule: &[&str] = match (path[path.len() - 1].text, new) {
         ("meets", "every") => &["months", "day"],
         ("meets", "months") => &["every"],
+        ("limit", "every") => &["per", "year_starts", "within"],
+        ("limit", "per") => &["every", "within"],
+        ("limit", "within") => &["every", "per", "year_starts"],
+        (_, "arrivals") if path[0].text == "proposals" => &["months", "day"],
+        (_, "months") if path[0].text == "proposals" => &["arrivals"],
         _ => &[],
     };
     other_schedule.iter().for_each(|old| drop(table.remove(*old)));

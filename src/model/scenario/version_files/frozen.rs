@@ -31,7 +31,7 @@ pub fn freeze(document: &Document, file: &ScenarioFile, names: &[String]) -> Res
     let mut frozen = ScenarioFile { under: None, ..with_rules_of(file.clone(), &editor.file_under(set)?) };
     for effect in editor.order.sorted(set).into_iter().flat_map(|change| &changes[change.idx()].file.does) {
         match effect {
-            Effect::Joins(Movement { group, count }) => add_members(&mut frozen, group, *count),
+            Effect::Joins(Movement { group, count, .. }) => add_members(&mut frozen, group, *count),
             Effect::Splits { into, .. } => add_members(&mut frozen, into, None),
             Effect::Leaves(_) | Effect::Purpose(_) | Effect::Loses(_) => {}
         }

@@ -14,7 +14,8 @@ pub fn uneditable_paths(document: &Document, changes: &[Declared]) -> Vec<Proble
                 "edit the keys of this kind one by one, or its `route` as a whole"
             }
             ["decisions", _, _, ..] | ["exit" | "sanctions" | "audit", ..] | ["treasury", "reserve"] => return None,
-            ["people", _, "seats", ..] | ["proposals", _, "arrivals"] | ["cells", _, "work", "arrivals"] => return None,
+            ["people", _, "seats", ..] | ["cells", _, "work", "arrivals"] => return None,
+            ["proposals", _, "arrivals" | "months" | "day"] => return None,
             ["bodies" | "cells", _, "meets" | "limit", ..] | ["cells", _, "budget", ..] => return None,
             ["people", _, "count"] | ["cells", _, "members"] => "members come and go by `joins` and `leaves` in `does`",
             ["people" | "bodies" | "cells" | "proposals" | "decisions", _] => {

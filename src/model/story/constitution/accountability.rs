@@ -3,7 +3,9 @@
 use super::amendments::frequency;
 use super::{Chapter, TextRenderer};
 use crate::scenario::{Complaints, Dismissal, Limit, Sanctions, Timing, Trigger};
+use crate::story::limit_words;
 use crate::story::words::{decisions, joined, list};
+use folkmoot_base::rules::{Asks, route::Decider};
 use folkmoot_base::text::{Prose, counted, exact_part};
 use folkmoot_base::units::{BodyId, KindId, Money, SourceId, Ticks};
 
@@ -42,11 +44,15 @@ impl TextRenderer<'_> {
                 terms.checked.num > 0,
                 format!("a check before each later instalment finds {} of outright thefts", exact_part(terms.checked)),
             )
+            .and_if(
+                self.scenario.limits().any(|limit| limit.period().is_some()),
+                "its whole cost counts towards a spending limit on the day on which it is committed",
+            )
             .and("if a theft from it is discovered, the remaining instalments are cancelled")
         });
         Prose::default()
             .and_any(refilled.map(|body| format!("a proposal may refill the wallet of {}", self.the_body(body))))
-            .and_any(kind.limit.map(|limit| format!("these decisions may pay {}", self.limit_text(limit))))
+            .and_any(kind.limit.map(|limit| format!("these decisions may commit {}", self.limit_text(limit))))
             .and_if(kind.uses_reserve, "these decisions may spend the reserve")
             .then(instalments)
     }
@@ -55,9 +61,13 @@ impl TextRenderer<'_> {
     pub(super) fn body_controls_clause(&self, id: BodyId) -> Prose {
         let (body, name) = (&self.scenario.bodies[id.idx()], self.the_body(id));
         let of_cell = self.scenario.cells.iter().find(|cell| cell.body == id).and_then(|cell| cell.limit);
-        let approval = body
-            .limit
-            .map(|limit| format!("unless another body approves a proposal later, {name} may approve {}", self.limit_text(limit)));
+        let mut stages = self.scenario.kinds.iter().flat_map(|kind| &kind.route);
+        let can_object = stages.any(|stage| stage.mechanism.asks() == Asks::Objection && stage.decider == Decider::Body(id));
+        let approval = body.limit.map(|limit| {
+            Prose::of(format!("unless another body approves a proposal later, {name} may approve {}", self.limit_text(limit)))
+                .and("this limits what is committed, and also covers a proposal that goes on although the body has not passed it")
+                .and_if(can_object, "it does not cover one that another body has approved, and that this one may only object to")
+        });
         let wallet = body.wallet.map(|wallet| {
             Prose::of(format!("the proposals of {name} are paid only from a wallet of {}", self.fmt_money(wallet.amount)))
                 .and_any(wallet.every.map(|every| format!("the wallet is topped up to that amount every {every}")))
@@ -70,8 +80,12 @@ impl TextRenderer<'_> {
                 .then(self.time_to_verdict(source))
         });
         Prose::default()
-            .and_any(of_cell.map(|limit| format!("whoever approves it, the work of {name} may cost {}", self.limit_text(limit))))
-            .and_any(approval)
+            .and_any(
+                of_cell.map(|limit| {
+                    format!("whoever approves, the work and purchases of {name} may commit {}", self.limit_text(limit))
+                }),
+            )
+            .then(approval)
             .then(wallet)
             .then(removal)
     }
@@ -138,9 +152,10 @@ impl TextRenderer<'_> {
     /// `at most €5 000 for one proposal and €20 000 in each period of 90 days`.
     fn limit_text(&self, limit: Limit) -> String {
         let each = limit.request.map(|largest| format!("{} for one proposal", self.fmt_money(largest)));
-        let total =
-            limit.amount.zip(limit.every).map(|(most, every)| format!("{} in each period of {every}", self.fmt_money(most)));
-        format!("at most {}", list(&Vec::from_iter(each.into_iter().chain(total))))
+        let totals = limit_words::totals(limit, &|amount| self.fmt_money(amount));
+        let start =
+            limit.per.map_or_else(String::new, |_| format!(" (a run starts on {})", String::from(self.scenario.starts_on)));
+        format!("at most {}{start}", list(&Vec::from_iter(each.into_iter().chain(totals))))
     }
 }
 

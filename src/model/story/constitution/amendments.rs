@@ -19,7 +19,8 @@ pub(in crate::story) fn alterations(change: &Change, versions: [&Scenario; 2]) -
     let mut found = compare_chapters(versions[1], versions.map(|scenario| TextRenderer { scenario }.rule_chapters()));
     let redline = |subject, [removed, added]: [Prose; 2]| Redline { chapter: "Proposals".to_owned(), subject, removed, added };
     for (old, new) in versions[0].sources.iter().zip(&versions[1].sources) {
-        let rates = [old, new].map(|source| Prose::of(format!("ideas arise {}", frequency(source.per_day))));
+        let rates = [old, new]
+            .map(|source| Prose::default().and_if(source.dates.is_none(), format!("ideas arise {}", frequency(source.per_day))));
         found.extend((rates[0] != rates[1]).then(|| redline(versions[1].called(&new.name), rates)));
     }
     if found.is_empty() && !change.edits.is_empty() {
@@ -143,18 +144,32 @@ impl TextRenderer<'_> {
         let scenario = self.scenario;
         let team = |cell: CellId| the_group(scenario, scenario.cells[cell.idx()].group);
         let members = |n: u32, verb: &str| format!("{} {verb}{}", counted(n, "member"), if n == 1 { "s" } else { "" });
+        let at_once = self.without_notice();
         match effect {
-            Effect::Joins(Movement { group, count }) => {
+            Effect::Joins(Movement { group, count, .. }) => {
                 format!("{} {}", members(count.unwrap_or(scenario.groups[group.idx()].count), "join"), the_group(scenario, group))
             }
-            Effect::Leaves(Movement { group, count: Some(n) }) => {
-                format!("{} {}, drawn by lot", members(n, "leave"), the_group(scenario, group))
+            Effect::Leaves(Movement { group, count, notice: true }) => {
+                let (name, is_cell) = (the_group(scenario, group), scenario.cells.iter().any(|cell| cell.group == group));
+                let who = count.map_or("every member".to_owned(), |n| counted(n, "member"));
+                let (lot, s) = (count.map_or("", |_| ", drawn by lot,"), if count.is_none_or(|n| n == 1) { "s" } else { "" });
+                let closes = if is_cell && count.is_none() { "; the team closes when the last has left" } else { "" };
+                format!(
+                    "{who} of {name}{lot} give{s} notice as soon as the terms of exit allow, and will not take it back{closes}"
+                )
             }
-            Effect::Leaves(Movement { group, count: None }) if scenario.cells.iter().any(|cell| cell.group == group) => format!(
-                "{} closes: its members leave, its proposals are withdrawn and its unspent money is freed",
-                the_group(scenario, group)
-            ),
-            Effect::Leaves(Movement { group, count: None }) => format!("every member of {} leaves", the_group(scenario, group)),
+            Effect::Leaves(Movement { group, count: Some(n), .. }) => {
+                format!("{} {}, drawn by lot{at_once}", members(n, "leave"), the_group(scenario, group))
+            }
+            Effect::Leaves(Movement { group, count: None, .. }) if scenario.cells.iter().any(|cell| cell.group == group) => {
+                format!(
+                    "{} closes: its members leave, its proposals are withdrawn and its unspent money is freed",
+                    the_group(scenario, group)
+                )
+            }
+            Effect::Leaves(Movement { group, count: None, .. }) => {
+                format!("every member of {} leaves{at_once}", the_group(scenario, group))
+            }
             Effect::Splits { cell, into } => format!("the half of {} who joined last form {}", team(cell), team(into)),
             Effect::Purpose(jump) => describe_jump(jump),
             Effect::Loses(share) => format!("{} of the uncommitted money is lost", exact_part(share)),

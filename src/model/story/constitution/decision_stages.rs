@@ -89,6 +89,10 @@ impl TextRenderer<'_> {
             )
             .and_any(sources().filter_map(|source| source.expels).map(expels))
             .and_any(sources().filter_map(|source| source.admits).map(admits))
+            .and_any(sources().filter_map(|source| {
+                let (who, name) = (self.the_body(source.body), self.scenario.called(&source.name));
+                Some(super::meetings::dates_clause(&who, &name, source.dates.as_ref()?))
+            }))
             .and_any(rule.open_at_most.map(open))
             .and_any(rule.again_after.map(pause))
             .and_any(kind.windows.as_ref().map(super::meetings::windows_clause))

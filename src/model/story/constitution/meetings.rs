@@ -73,6 +73,11 @@ impl TextRenderer<'_> {
     }
 }
 
+/// Says when a stream with dates brings its proposals.
+pub(super) fn dates_clause(who: &str, name: &str, dates: &Dates) -> String {
+    format!("one proposal for {name} is brought from {who} each year on {}{}", list(&dates.last_dates()), start(dates))
+}
+
 /// Says when proposals can enter their route.
 pub(super) fn windows_clause(windows: &Dates) -> String {
     let span = |(month, last): (String, String)| format!("from 1 {month} to {last}");

@@ -56,13 +56,22 @@ impl TextRenderer<'_> {
             let days = format::trimmed(lends.days.count, 6);
             format!("{each} lends {team} {days} day{} of work every {}", if days == "1" { "" } else { "s" }, lends.days.within)
         });
-        let membership = group.membership;
+        let (membership, at_once) = (group.membership, if group.is_funder() { self.without_notice() } else { "" });
         Prose::default()
             .and_if(group.in_kind > Money(0), in_kind)
             .and_any(lends)
             .and_any(membership.joins.map(|rate| format!("a newcomer joins {who} {}", frequency(rate.per_day()))))
-            .and_any(membership.turnover.map(|rate| format!("{each} leaves for personal reasons {}", frequency(rate.per_day()))))
+            .and_any(
+                membership
+                    .turnover
+                    .map(|rate| format!("{each} leaves for personal reasons {}{at_once}", frequency(rate.per_day()))),
+            )
             .and_any(membership.replaced_after.map(|wait| format!("whoever leaves {who} is replaced after {wait}")))
+    }
+
+    /// What is added to a departure that ignores the terms of exit, where there are any.
+    pub(super) fn without_notice(&self) -> &'static str {
+        if self.scenario.has_exit_terms() { ", without notice and whatever the terms of exit say about when" } else { "" }
     }
 
     /// Whether a body starts empty, and how long its newcomers wait.

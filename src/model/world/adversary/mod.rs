@@ -17,7 +17,7 @@ use super::{Idea, Slot, Subject, World};
 use crate::attack::{Escort, Experience, Lookout, Request, Scheme};
 use crate::event::Outcome;
 use crate::reuse::reusable;
-use crate::scenario::Adversary;
+use crate::scenario::{Adversary, Approvers};
 use folkmoot_base::dice::{Lineage, Purpose};
 use folkmoot_base::math;
 use folkmoot_base::rules::route::{self, Step};
@@ -131,7 +131,7 @@ impl World<'_> {
     /// An insider brings the motion for the adversary's change, unless that has been done or none can.
     fn propose_amendment(&mut self, change: ChangeId) {
         let Some(id) = self.root.changes[change.idx()].proposed.filter(|_| self.is_change_waiting(change)) else { return };
-        let Some(proposer) = self.choose_insider_proposer(id, true) else { return };
+        let Some(proposer) = self.choose_insider_proposer(id, true, Money(0)) else { return };
         if self.has_token_backing(self.scenario.sources[id.idx()].kind, true) && self.try_pay_cost(self.price_of_request()) {
             self.move_change(Subject::Change(change), proposer);
         }
@@ -154,8 +154,8 @@ impl World<'_> {
     fn submit_theft_request(&mut self, adversary: &Adversary, request: Request) -> Option<ProposalId> {
         let (lookout, source) = (self.adversary_view(adversary), &self.scenario.sources[adversary.source.idx()]);
         let request = apply_moves(adversary, &lookout, request).filter(|_| self.scenario.kinds[source.kind.idx()].moves_money)?;
-        let request = request.cut_to(self.largest_allowed_cost(source, request.cost))?;
-        let front = self.choose_insider_proposer(adversary.source, request.takes_turns)?;
+        let front = self.choose_insider_proposer(adversary.source, request.takes_turns, request.cost)?;
+        let request = request.cut_to(self.largest_allowed_cost(source, front, request.cost))?;
         if let Some(away) = request.needs_away {
             self.poorly_attended_body(adversary, request.cost, away)?;
         }
@@ -180,17 +180,23 @@ impl World<'_> {
     fn submit_decoy_proposal(&mut self, adversary: &Adversary, cost: Money) -> Option<ProposalId> {
         let cost = cost.min(
             self.scenario
-                .limits_on(&self.scenario.sources[adversary.source.idx()], None)
+                .limits_on(&self.scenario.sources[adversary.source.idx()], Approvers::default())
                 .filter_map(|(_, limit)| limit.request)
                 .min()
                 .unwrap_or(cost),
         );
-        self.submit_as_adversary(adversary.source, self.choose_insider_proposer(adversary.source, false)?, cost, Money(0))
+        self.submit_as_adversary(
+            adversary.source,
+            self.choose_insider_proposer(adversary.source, false, Money(0))?,
+            cost,
+            Money(0),
+        )
     }
 
     /// The insider who asks: of those in the body that it asks through who may do so today, the first, or the least suspected.
-    /// An exposed insider whose proposals are rejected comes last, and in the end gives up.
-    fn choose_insider_proposer(&self, source: SourceId, takes_turns: bool) -> Option<PartyId> {
+    /// An exposed insider whose proposals are rejected comes last, and in the end gives up. Under a limit for each member, those
+    /// come first who have the most room for this cost.
+    fn choose_insider_proposer(&self, source: SourceId, takes_turns: bool, cost: Money) -> Option<PartyId> {
         let source = &self.scenario.sources[source.idx()];
         let is_open = self.accepts_submissions()
             && source.cell().is_none_or(|cell| self.teams[cell.idx()].is_open)
@@ -202,7 +208,8 @@ impl World<'_> {
         let may_ask = |party: &PartyId| self.can_admit(source.kind, *party) && !self.is_barred(source.kind, *party);
         let able = self.seats.members(source.body).filter(is_insider).filter(may_ask);
         let distrust = |party: PartyId| if takes_turns { self.parties.distrust[party.idx()] } else { 0.0 };
-        let willing = able.filter_map(|party| Some((self.adversary.track_records.rejections(party)?, distrust(party), party)));
+        let rank = |party| Some((self.excess_for_member(source, party, cost), self.adversary.track_records.rejections(party)?));
+        let willing = able.filter_map(|party| Some((rank(party)?, distrust(party), party)));
         willing.min_by(|one, other| one.0.cmp(&other.0).then(one.1.total_cmp(&other.1))).map(|(.., party)| party)
     }
 

@@ -1,6 +1,7 @@
 //! The state of an open proposal: what persists across stages, its readers, and its current stage.
 
 use crate::reuse::ReusableBuffer;
+use crate::scenario::Approvers;
 use crate::scenario::Scenario;
 use crate::world::attention::readers::{Flags, Readers};
 use crate::world::decisions::{motions::Motion, stage_state::StageState};
@@ -23,8 +24,8 @@ pub(in crate::world) struct ProposalState {
     pub audience: Option<BodyId>,
     /// Whether it has entered its route.
     pub is_admitted: bool,
-    /// The body whose spending limit applies to it.
-    pub approver: Option<BodyId>,
+    /// The bodies whose spending limits apply to it.
+    pub approvers: Approvers,
     /// Whether anybody has named self-dealing in a stage that has ended.
     pub is_accused: bool,
     pub motion: Option<Motion>,
@@ -55,7 +56,7 @@ impl ProposalState {
             salience: 1.0,
             audience: None,
             is_admitted: false,
-            approver: None,
+            approvers: Approvers::default(),
             is_accused: false,
             motion: None,
             say_gains: Vec::new(),

@@ -3,7 +3,6 @@
 #![doc = include_str!("../../odd/routes.md")]
 
 use crate::event::{Event, Outcome};
-use crate::scenario::approver_after;
 use crate::world::World;
 use crate::world::attention::readers::StageAction;
 use crate::world::decisions::stage_state::{StageState, end_of};
@@ -192,10 +191,8 @@ impl<'s> World<'s> {
         if let Some(body) = self.states[slot.idx()].audience.filter(|_| is_asked && ending == Ending::Pass) {
             self.announce_passed_proposal(slot, body, stage.at_meeting);
         }
-        if ending == Ending::Pass {
-            let approver = &mut self.states[slot.idx()].approver;
-            *approver = approver_after(stage, source.own_body, *approver);
-        }
+        let approvers = &mut self.states[slot.idx()].approvers;
+        *approvers = approvers.after(stage, source.own_body, ending);
         let is_own = !is_asked || self.seats.row(row_idx).body.is_none_or(|body| body == source.own_body);
         self.proposals.local[at] &= is_own;
         if let Some(cell) = source.cell().filter(|_| !is_own && part > 0) {

@@ -3,7 +3,7 @@
 #![doc = include_str!("../../odd/proposals.md")]
 
 use crate::event::Event;
-use crate::scenario::{MOST_MONEY, Scenario, Source};
+use crate::scenario::{Dates, MOST_MONEY, Scenario, Source};
 use crate::world::World;
 use crate::world::attention::reading::JudgementContext;
 use crate::world::attention::scrutiny::Scrutiny;
@@ -73,14 +73,23 @@ impl IdeaRandomStreams {
         self.0[at].uniform()
     }
 
-    /// Ticks between the source's idea `number - 1` and `number`.
-    fn interarrival_time(&mut self, scenario: &Scenario, source: &Source, number: u32) -> f64 {
+    /// When the source's idea `number` comes, in ticks, if the one before it came at `last`.
+    fn arrival_time(&mut self, scenario: &Scenario, source: &Source, number: u32, last: f64) -> f64 {
         let per_tick = source.per_day * scenario.clock.days_per_tick();
         if per_tick <= 0.0 {
             return f64::INFINITY;
         }
-        -math::ln(self.draw_uniform(Purpose::Gap, number)) / per_tick
+        match &source.dates {
+            Some(dates) => next_date(dates, last),
+            None => last + -math::ln(self.draw_uniform(Purpose::Gap, number)) / per_tick,
+        }
     }
+}
+
+/// Returns the first date after a moment, both in ticks. A date is the last millisecond of its day, and a tick may hold several.
+fn next_date(dates: &Dates, after: f64) -> f64 {
+    let tick_ms = dates.calendar.tick_ms as f64;
+    dates.next_start_ms((after * tick_ms).round() as u64 + 1) as f64 / tick_ms
 }
 
 /// Something that a party could propose. What it is worth is hidden from the party: see [`crate::world::View::sight_of_idea`].
@@ -123,7 +132,7 @@ impl World<'_> {
     pub(in crate::world) fn restart_idea_streams(&mut self) {
         for source in &self.scenario.sources {
             let mut rngs = IdeaRandomStreams::for_source(&self.rng, source.key);
-            let next_time = rngs.interarrival_time(self.scenario, source, 0);
+            let next_time = rngs.arrival_time(self.scenario, source, 0, 0.0);
             self.arrivals.push(Arrivals { rngs, next_id: 0, next_time, paused_gap: None, n_encountered: (0, 0) });
         }
     }
@@ -132,11 +141,15 @@ impl World<'_> {
     pub(in crate::world) fn rescale_arrivals(&mut self, before: &Scenario) {
         let (now, days) = (f64::from(self.now.0), before.clock.days_per_tick());
         for ((arrivals, old), new) in self.arrivals.iter_mut().zip(&before.sources).zip(&self.scenario.sources) {
-            if old.per_day.total_cmp(&new.per_day).is_eq() {
+            if let Some(dates) = &new.dates {
+                arrivals.next_time = next_date(dates, now);
+                continue;
+            }
+            if old.per_day.total_cmp(&new.per_day).is_eq() && old.dates.is_none() {
                 continue;
             }
             let first_gap = || -math::ln(arrivals.rngs.draw_uniform(Purpose::Gap, arrivals.next_id));
-            let gap = if old.per_day > 0.0 {
+            let gap = if old.per_day > 0.0 && old.dates.is_none() {
                 (arrivals.next_time - now) * old.per_day * days
             } else {
                 arrivals.paused_gap.unwrap_or_else(first_gap)
@@ -161,7 +174,7 @@ impl World<'_> {
             }
             let number = *next;
             *next += 1;
-            *next_time += rngs.interarrival_time(self.scenario, &self.scenario.sources[source.idx()], *next);
+            *next_time = rngs.arrival_time(self.scenario, &self.scenario.sources[source.idx()], *next, *next_time);
             if let Some(idea) = self.draw_idea(source, number) {
                 return Some(idea);
             }

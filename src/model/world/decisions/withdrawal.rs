@@ -1,6 +1,7 @@
 //! Takes an open proposal off its route before any stage has decided it: for good, or to begin another route.
 
 use crate::event::{Event, Outcome};
+use crate::scenario::Approvers;
 use crate::world::World;
 use crate::world::attention::readers::{Flags, StageAction};
 use crate::world::decisions::slot::Slot;
@@ -35,7 +36,7 @@ impl World<'_> {
         let state = &mut self.states[slot.idx()];
         state.readers.marks.iter_mut().for_each(|marks| marks.clear(Flags::APPROVED | Flags::OBJECTED | Flags::SEATED));
         state.stage_state = state.stage_state.emptied(self.seats.weights(None));
-        (state.approver, state.audience, self.proposals.local[proposal.idx()]) = (None, None, true);
+        (state.approvers, state.audience, self.proposals.local[proposal.idx()]) = (Approvers::default(), None, true);
         self.enter_route(proposal);
     }
 

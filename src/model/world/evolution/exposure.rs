@@ -2,12 +2,12 @@
 //! on the rules and the members alone, and not on who brings the motion or on any plan. Nothing here draws a random number.
 
 use super::forecast::binomial_below;
-use crate::scenario::{Kind, Limit, Scenario, approver_after};
+use crate::scenario::{Approvers, Kind, Limit, Scenario};
 use crate::world::World;
 use crate::world::attention::scrutiny::{strain, urgency};
 use folkmoot_base::math;
 use folkmoot_base::rules::route::Next;
-use folkmoot_base::rules::{Asks, GroupFacts, Mechanism, Stage};
+use folkmoot_base::rules::{Asks, Ending, GroupFacts, Mechanism, Stage};
 use folkmoot_base::units::{BodyId, Money, PartyId, VersionId};
 
 /// Probability that a colleague of the proposer goes along with a theft, and that anybody else does; assumed, as are the following.
@@ -36,14 +36,14 @@ impl<'r> Channel<'r> {
 
     /// Returns whether the body that would approve a request may do so.
     fn is_within_approvers_limit(self, cost: Money) -> bool {
-        let approver = self.stages(cost).fold(None, |before, stage| approver_after(stage, self.body, before));
-        approver.and_then(|body| largest_under(self.rules.bodies[body.idx()].limit)).is_none_or(|largest| cost <= largest)
+        let by = self.stages(cost).fold(Approvers::default(), |before, stage| before.after(stage, self.body, Ending::Pass));
+        by.approved.and_then(|body| largest_under(self.rules.bodies[body.idx()].limit)).is_none_or(|largest| cost <= largest)
     }
 }
 
 /// Returns the most that one request can be paid under a limit.
 fn largest_under(limit: Option<Limit>) -> Option<Money> {
-    limit.and_then(|limit| limit.request.into_iter().chain(limit.amount).min())
+    limit?.largest_cost()
 }
 
 impl World<'_> {

@@ -31,6 +31,8 @@ pub(in crate::world) struct ExitNotice {
 #[derive(Default)]
 pub(in crate::world) struct Exits {
     notices: Vec<ExitNotice>,
+    /// Those whom a change sends away with notice, until the terms let them give it.
+    planned: Vec<PartyId>,
     /// No notice runs out before this day.
     earliest_expiry: Tick,
     fork_closes_at: Option<Tick>,
@@ -40,7 +42,7 @@ pub(in crate::world) struct Exits {
     claims: Vec<Money>,
 }
 
-reusable!(Exits: notices, leaving_today, claims);
+reusable!(Exits: notices, planned, leaving_today, claims);
 
 impl Exits {
     /// Notices that have not run out, in the order in which they were given.
@@ -133,6 +135,7 @@ impl World<'_> {
     /// A member moves to another row with its notice.
     pub(super) fn transfer_notice(&mut self, from: PartyId, to: PartyId) {
         self.exits.notices.iter_mut().filter(|notice| notice.party == from).for_each(|notice| notice.party = to);
+        self.exits.planned.iter_mut().filter(|party| **party == from).for_each(|party| *party = to);
     }
 
     /// The notice that a party has given.
@@ -142,24 +145,65 @@ impl World<'_> {
 
     /// A party gives notice, or takes it back.
     pub(in crate::world) fn toggle_exit_notice(&mut self, party: PartyId) {
-        let right = &self.scenario.organisation.exit;
         if std::mem::take(&mut self.parties.on_notice[party.idx()]) {
             self.exits.notices.retain(|notice| notice.party != party);
             self.events.push(Event::TookBack(party));
         } else {
-            let reason = self.satisfaction_terms(party).reason();
-            let alone = Some(self.now + right.notice.length).filter(|_| right.fork.is_none());
-            let leaves = alone.or(self.exits.fork_closes_at).unwrap_or(Tick::NEVER);
-            self.give_notice(ExitNotice {
-                party,
-                leaves,
-                reason,
-                bound: alone.is_none() && self.exits.fork_closes_at.is_some(),
-                set_aside: None,
-                version: self.version,
-            });
+            self.give_ordinary_notice(party, self.satisfaction_terms(party).reason());
         }
         self.sentiment.stir();
+    }
+
+    /// Whether the terms of exit let a party give notice today.
+    pub(in crate::world) fn do_terms_allow_notice(&self, party: PartyId) -> bool {
+        let right = &self.scenario.organisation.exit;
+        right.takes_notice(self.now) && !(right.bound_by_yes && self.has_pending_approval(party))
+    }
+
+    fn give_ordinary_notice(&mut self, party: PartyId, reason: Reason) {
+        let right = &self.scenario.organisation.exit;
+        let alone = Some(self.now + right.notice.length).filter(|_| right.fork.is_none());
+        let leaves = alone.or(self.exits.fork_closes_at).unwrap_or(Tick::NEVER);
+        let bound = alone.is_none() && self.exits.fork_closes_at.is_some();
+        self.give_notice(ExitNotice { party, leaves, reason, bound, set_aside: None, version: self.version });
+    }
+
+    /// A change sends a party away with notice. A notice that it has given keeps its date, and is not taken back any more.
+    pub(super) fn plan_exit(&mut self, party: PartyId) {
+        match self.exits.notices.iter_mut().find(|notice| notice.party == party) {
+            Some(notice) => notice.reason = Reason::Planned,
+            None => self.exits.planned.push(party),
+        }
+    }
+
+    pub(super) fn is_exit_planned(&self, party: PartyId) -> bool {
+        self.exits.planned.contains(&party) || self.exit_notice_of(party).is_some_and(|notice| notice.reason == Reason::Planned)
+    }
+
+    /// The evening: those whom a change has sent away give notice, if the terms allow it today.
+    #[inline]
+    pub(crate) fn give_planned_notices(&mut self) {
+        if self.exits.planned.is_empty() {
+            return;
+        }
+        let mut planned = std::mem::take(&mut self.exits.planned);
+        planned.retain(|party| !self.try_give_planned_notice(*party));
+        self.exits.planned = planned;
+        self.open_fork();
+    }
+
+    /// Returns `false` if the party must wait.
+    fn try_give_planned_notice(&mut self, party: PartyId) -> bool {
+        match (self.parties.active[party.idx()], self.parties.on_notice[party.idx()]) {
+            (false, _) => {}
+            (true, true) => self.plan_exit(party),
+            (true, false) if self.do_terms_allow_notice(party) => {
+                self.give_ordinary_notice(party, Reason::Planned);
+                self.sentiment.stir();
+            }
+            (true, false) => return false,
+        }
+        true
     }
 
     /// A party that protested gives notice that cannot be taken back, in place of any other.
@@ -310,7 +354,7 @@ impl World<'_> {
     }
 
     /// Whether a party voted for something that is not decided yet.
-    pub(in crate::world) fn has_pending_approval(&self, party: PartyId) -> bool {
+    fn has_pending_approval(&self, party: PartyId) -> bool {
         self.open_proposals.open().iter().any(|slot| self.states[slot.idx()].readers.has(party, Flags::APPROVED))
     }
 

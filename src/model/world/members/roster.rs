@@ -20,6 +20,8 @@ struct GroupRoll {
     n_arrived: u32,
     /// Whether the group has formed, and not been sent away as a whole.
     is_there: bool,
+    /// Whether all its members are to leave with notice: nobody joins it, and it is gone with the last of them.
+    is_winding_up: bool,
     /// Newcomers of its Poisson stream so far, and when the next comes, in ticks.
     n_joined: u32,
     next_join: f64,
@@ -138,12 +140,17 @@ impl World<'_> {
                     self.leave_at_once(party, Reason::Turnover);
                     self.roster.have_seats_changed |= self.has_any_seat(party, Tick::NEVER);
                 }
-                Due::Newcomer(group) if self.is_group_there(group) => _ = self.admit_newcomer(group),
+                Due::Newcomer(group) if self.is_group_there(group) && !self.roster.rolls[group.idx()].is_winding_up => {
+                    _ = self.admit_newcomer(group)
+                }
                 Due::Seat(party, body) => self.roster.have_seats_changed |= self.is_seat_granted(party, body, self.now),
                 Due::Departure(_) | Due::Newcomer(_) => {}
             }
         }
         for at in 0..self.roster.rolls.len() {
+            if self.roster.rolls[at].is_winding_up && self.members_of(GroupId::at(at)).next().is_none() {
+                self.dissolve_group(GroupId::at(at));
+            }
             while self.roster.rolls[at].next_join < f64::from(self.now.0 + 1) {
                 self.admit_newcomer(GroupId::at(at));
                 self.roster.rolls[at].n_joined += 1;
@@ -185,25 +192,33 @@ impl World<'_> {
     }
 
     /// A change brings members.
-    pub(in crate::world) fn bring_members(&mut self, Movement { group, count }: Movement) {
+    pub(in crate::world) fn bring_members(&mut self, Movement { group, count, .. }: Movement) {
         self.begin_joining(group);
         (0..count.unwrap_or(self.root.groups[group.idx()].count)).for_each(|_| _ = self.admit_newcomer(group));
     }
 
     /// A change sends members away, drawn by lot. A group that all leave is gone, and its cell closes.
-    pub(in crate::world) fn send_members_away(&mut self, Movement { group, count }: Movement, change: Key) {
+    pub(in crate::world) fn send_members_away(&mut self, Movement { group, count, notice }: Movement, change: Key) {
         let (lot, mut leavers) = (self.draw_lots(Purpose::Leavers, change), std::mem::take(&mut self.roster.leavers));
-        leavers.extend(self.members_of(group).map(|party| (lot(party).0, party)));
+        let candidates = self.members_of(group).filter(|party| !(notice && self.is_exit_planned(*party)));
+        leavers.extend(candidates.map(|party| (lot(party).0, party)));
         leavers.sort_unstable();
         if count.is_none_or(|count| count as usize >= leavers.len()) {
-            (self.roster.rolls[group.idx()].is_there, self.roster.rolls[group.idx()].next_join) = (false, f64::INFINITY);
-            self.cell_of(group).filter(|cell| self.teams[cell.idx()].is_open).into_iter().for_each(|cell| self.close_cell(cell));
+            (self.roster.rolls[group.idx()].is_winding_up, self.roster.rolls[group.idx()].next_join) = (true, f64::INFINITY);
+            if !notice {
+                self.dissolve_group(group);
+            }
         }
-        leavers
-            .drain(..)
-            .take(count.unwrap_or(u32::MAX) as usize)
-            .for_each(|(_, party)| self.leave_at_once(party, Reason::Planned));
+        for (_, party) in leavers.drain(..).take(count.unwrap_or(u32::MAX) as usize) {
+            if notice { self.plan_exit(party) } else { self.leave_at_once(party, Reason::Planned) }
+        }
         self.roster.leavers = leavers;
+        self.roster.have_seats_changed |= !notice;
+    }
+
+    fn dissolve_group(&mut self, group: GroupId) {
+        (self.roster.rolls[group.idx()].is_there, self.roster.rolls[group.idx()].is_winding_up) = (false, false);
+        self.cell_of(group).filter(|cell| self.teams[cell.idx()].is_open).into_iter().for_each(|cell| self.close_cell(cell));
         self.roster.have_seats_changed = true;
     }
 
@@ -279,7 +294,8 @@ impl World<'_> {
 
     /// A group is there from today on, unless it was before.
     fn begin_joining(&mut self, group: GroupId) {
-        if !std::mem::replace(&mut self.roster.rolls[group.idx()].is_there, true) {
+        let roll = &mut self.roster.rolls[group.idx()];
+        if !std::mem::replace(&mut roll.is_there, true) | std::mem::take(&mut roll.is_winding_up) {
             self.roster.rolls[group.idx()].next_join = f64::from(self.now.0) + self.joining_gap(group);
         }
     }

@@ -1,17 +1,8 @@
 //! Applies the controls on spending: limits, wallets and the reserve. Also pays in regular income.
 
-use crate::reuse::reusable;
-use crate::scenario::{Limit, Pays, Source, SpendingControl};
+use crate::scenario::{Approvers, Limit, Pays, Source, SpendingControl};
 use crate::world::World;
-use folkmoot_base::units::{BodyId, CellId, Money, ProposalId};
-
-/// What has been paid under each limit per period: the control, the number of its latest period, and the total in that.
-#[derive(Default)]
-pub(in crate::world) struct PeriodTotals {
-    totals: Vec<(SpendingControl, u32, Money)>,
-}
-
-reusable!(PeriodTotals: totals);
+use folkmoot_base::units::{BodyId, CellId, Money, PartyId, ProposalId};
 
 impl World<'_> {
     /// Pays in the income that is due.
@@ -60,9 +51,9 @@ impl World<'_> {
         if self.treasury.is_limited() { free.max(budget) } else { Money(u64::MAX) }
     }
 
-    /// Returns the largest cost up to `cost` that the controls on a source allow today. A cost that could not be paid without
+    /// Returns the largest cost up to `cost` that the controls on a source allow a member today. A cost that could not be paid without
     /// any control stays as it is: a control must not turn it into one that can.
-    pub(in crate::world) fn largest_allowed_cost(&self, source: &Source, mut cost: Money) -> Money {
+    pub(in crate::world) fn largest_allowed_cost(&self, source: &Source, proposer: PartyId, mut cost: Money) -> Money {
         let pool = &self.treasury;
         let wallet = self.scenario.wallet_of(source).map_or(Money(0), |body| pool.wallet_of(body));
         let budget = source.cell().map_or(Money(0), |cell| pool.budget_of(cell));
@@ -75,25 +66,39 @@ impl World<'_> {
         // A smaller proposal may come before another body, with a lower limit.
         let has_body_limits = self.scenario.bodies.iter().any(|body| body.limit.is_some());
         loop {
-            let limits = self.scenario.limits_on(source, has_body_limits.then(|| self.scenario.approver(source, cost)).flatten());
-            match limits.map(|(control, limit)| self.allowance(control, limit)).min() {
+            let by = if has_body_limits { self.scenario.approvers_if_passed(source, cost) } else { Approvers::default() };
+            match self.scenario.limits_on(source, by).map(|(control, limit)| self.allowance(control, limit, proposer)).min() {
                 Some(allowed) if allowed < cost => cost = allowed,
                 _ => return cost,
             }
         }
     }
 
+    /// Returns how much of a cost is beyond what limits for each member leave a party, should all its open proposals pass.
+    pub(in crate::world) fn excess_for_member(&self, source: &Source, party: PartyId, cost: Money) -> Money {
+        if !self.features.period_limits || self.scenario.limits().all(|limit| limit.per_member.is_none()) {
+            return Money(0);
+        }
+        let open = self.open_proposals.open().iter().map(|slot| self.states[slot.idx()].proposal.idx());
+        let own = open.filter(|at| self.proposals.proposer[*at] == party && self.proposals.outcome[*at].is_none());
+        let asked = cost + own.map(|at| self.proposals.cost[at]).sum();
+        let limits = self.scenario.limits_on(source, self.scenario.approvers_if_passed(source, cost));
+        let left = limits.filter_map(|(control, limit)| self.left_for_member(control, limit, party)).min();
+        left.map_or(Money(0), |left| Money(asked.0.saturating_sub(left.0)).min(cost))
+    }
+
     /// Returns the control under which a new proposal is too large to be considered.
     pub(in crate::world) fn exceeded_request_limit(&self, source: &Source, cost: Money) -> Option<SpendingControl> {
-        let mut limits = self.scenario.limits_on(source, None);
+        let mut limits = self.scenario.limits_on(source, Approvers::default());
         limits.find(|(_, limit)| limit.request.is_some_and(|largest| cost > largest)).map(|(control, _)| control)
     }
 
     /// Returns the control that keeps an accepted proposal from being paid.
     pub(super) fn blocking_control(&self, proposal: ProposalId) -> Option<SpendingControl> {
         let (source, cost) = (self.source_of(proposal), self.proposals.cost[proposal.idx()]);
-        let mut limits = self.scenario.limits_on(source, self.approver_of(proposal));
-        if let Some((control, _)) = limits.find(|(control, limit)| cost > self.allowance(*control, *limit)) {
+        let mut limits = self.scenario.limits_on(source, self.approvers_of(proposal));
+        let proposer = self.proposals.proposer[proposal.idx()];
+        if let Some((control, _)) = limits.find(|(control, limit)| cost > self.allowance(*control, *limit, proposer)) {
             return Some(control);
         }
         if let Some(body) = self.scenario.wallet_of(source) {
@@ -110,31 +115,39 @@ impl World<'_> {
         (needs_pool && spendable < cost && cost <= self.treasury.free()).then_some(SpendingControl::Reserve)
     }
 
-    /// Counts a funded proposal towards its limits per period.
+    /// Counts a funded proposal towards the limits that are in force, and those that a change may bring.
     pub(super) fn count_towards_limits(&mut self, proposal: ProposalId) {
-        for (control, limit) in self.scenario.limits_on(self.source_of(proposal), self.approver_of(proposal)) {
-            if let Some((period, paid)) = self.period_total(control, limit) {
-                self.period_totals.totals.retain(|(other, ..)| *other != control);
-                self.period_totals.totals.push((control, period, paid + self.proposals.cost[proposal.idx()]));
+        if !self.features.period_limits {
+            return;
+        }
+        for control in self.scenario.controls_on(self.source_of(proposal), self.approvers_of(proposal)) {
+            if !self.root.changes.is_empty() || self.scenario.limit_of(control).is_some() {
+                self.commitments.record(control, self.now, proposal, self.proposals.cost[proposal.idx()]);
             }
         }
     }
 
-    fn approver_of(&self, proposal: ProposalId) -> Option<BodyId> {
-        self.states[self.proposals.slot[proposal.idx()].idx()].approver
+    fn approvers_of(&self, proposal: ProposalId) -> Approvers {
+        self.states[self.proposals.slot[proposal.idx()].idx()].approvers
     }
 
-    /// Returns the most that one more proposal may cost under a limit.
-    fn allowance(&self, control: SpendingControl, limit: Limit) -> Money {
-        let left =
-            limit.amount.zip(self.period_total(control, limit)).map(|(most, (_, paid))| Money(most.0.saturating_sub(paid.0)));
-        left.into_iter().chain(limit.request).min().unwrap_or(Money(u64::MAX))
+    /// Returns the most that one more proposal of a member may cost under a limit.
+    fn allowance(&self, control: SpendingControl, limit: Limit, proposer: PartyId) -> Money {
+        let left = limit.amount.zip(limit.period()).map(|(most, period)| {
+            let committed = self.commitments.total_since(control, self.scenario.period_start(period, self.now));
+            Money(most.0.saturating_sub(committed.0))
+        });
+        [limit.request, left, self.left_for_member(control, limit, proposer)]
+            .into_iter()
+            .flatten()
+            .min()
+            .unwrap_or(Money(u64::MAX))
     }
 
-    /// Returns the number of the current period and what has been paid in it; `None` for a limit without periods.
-    fn period_total(&self, control: SpendingControl, limit: Limit) -> Option<(u32, Money)> {
-        let period = self.now.0 / limit.every?.ticks(self.scenario.clock).0;
-        let total = self.period_totals.totals.iter().find(|total| (total.0, total.1) == (control, period));
-        Some((period, total.map_or(Money(0), |total| total.2)))
+    /// Returns what is left of a member's own total in this period; `None` if the limit sets none.
+    fn left_for_member(&self, control: SpendingControl, limit: Limit, member: PartyId) -> Option<Money> {
+        let (most, from) = (limit.per_member?, self.scenario.period_start(limit.period()?, self.now));
+        let committed = self.commitments.part_since(control, from, |proposal| self.proposals.proposer[proposal.idx()] == member);
+        Some(Money(most.0.saturating_sub(committed.0)))
     }
 }
