@@ -31,6 +31,17 @@ fn a_change_moves_stops_or_starts_the_dates() {
 }
 
 #[test]
+fn a_good_plan_for_most_of_the_money_passes_as_a_refill_but_not_as_a_purchase() {
+    let n_passed = |use_of_money: Edit| {
+        let plan = [("proposals.plan.size", "990_000"), ("proposals.plan.merit", "2"), ("cells.staff.wallet", "{ amount = 0 }")];
+        let scenario = charity(&[&[NO_HONEST_WORK, PLAN, ("horizon", "'60 days'")], &plan[..]].concat(), &[use_of_money]);
+        runs(&scenario, 20).map(|run| run.decided(Outcome::Executed).len()).sum::<usize>()
+    };
+    let (refills, purchases) = (n_passed(("proposals.plan.refills", "'staff'")), n_passed(("proposals.plan.pays", "'at_once'")));
+    assert!(refills >= 16 && purchases <= 8, "{refills} {purchases}");
+}
+
+#[test]
 fn a_stream_has_either_a_rate_or_dates() {
     for (keys, message) in [
         ("", "missing key `arrivals`"),

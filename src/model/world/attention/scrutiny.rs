@@ -57,11 +57,13 @@ impl World<'_> {
             Some(body) => self.treasury.wallet_of(body),
             None => at_hand - self.treasury.in_wallets(),
         });
+        // Money for a wallet or a budget stays in the organisation: it strains the funds when a later proposal spends it.
+        let spends = cost > Money(0) && source.pays != Pays::Budgets;
         Scrutiny {
             stakes: share(at_hand),
             payer_stakes,
             need: 1.0 / urgency(self.scenario, payer_stakes, self.parties.distrust[proposer.idx()]),
-            strain: if cost > Money(0) { strain(self.scenario, payer_stakes) } else { 0.0 },
+            strain: if spends { strain(self.scenario, payer_stakes) } else { 0.0 },
         }
     }
 
