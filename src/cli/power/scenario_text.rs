@@ -109,7 +109,8 @@ fn change_text(scenario: &Scenario, report: &PowerReport, change: &PowerUnderCha
 fn route_text(scenario: &Scenario, route: &RoutePower) -> String {
     let heading = wrapped_after("", &message_line(&route_heading(scenario, route)), "  ");
     let mut text = format!("\n{heading}{}", wrapped(&route.in_words, ""));
-    text.extend((!route.bounds.is_empty()).then(|| wrapped(&message_line(&route.bounds.join(" ")), "")));
+    let bounds = Vec::from_iter(route.bounds.iter().map(|sentence| message_line(sentence)));
+    text.extend((!bounds.is_empty()).then(|| wrapped(&bounds.join(" "), "")));
     text.extend(route.power.iter().map(|power| power_table(scenario, power, &route.notes)));
     text.extend(route.election.iter().map(|election| election_text(scenario, election)));
     text
