@@ -125,6 +125,7 @@ impl<'s> Simulation<'s> {
     fn run_arrival_phase(&mut self) {
         let features = self.world.features();
         self.world.evolve();
+        self.world.lift_expired_bars();
         self.run_if(features.elections, |sim| {
             sim.world.vacate_absentees_seats();
             sim.hold_recall_votes();
@@ -170,8 +171,8 @@ impl<'s> Simulation<'s> {
     /// Elections whose day it is, one body after the other.
     fn hold_elections(&mut self) {
         while let Some(body) = self.world.begin_due_election() {
-            let votes = self.election.hold(View::new(&self.world), body);
-            self.world.seat_winners(body, votes);
+            let ranking = self.election.hold(View::new(&self.world), body);
+            self.world.seat_winners(body, ranking);
         }
     }
 
@@ -179,8 +180,8 @@ impl<'s> Simulation<'s> {
     fn hold_recall_votes(&mut self) {
         for place in 0..self.world.scenario().bodies.len() {
             if let Some((body, elected)) = self.world.due_recall_vote(place) {
-                let unhappy = agents::want_recall(View::new(&self.world), elected.by);
-                self.world.resolve_recall_vote(body, elected, unhappy);
+                let n_in_favour = agents::support_recall(View::new(&self.world), body);
+                self.world.resolve_recall_vote(body, elected, n_in_favour);
             }
         }
     }

@@ -283,4 +283,10 @@ pub enum Event {
     BallotLapsed(PartyId, ProposalId),
     /// A deputy decides in the open stage, because all holders of the office stand aside.
     Deputised(PartyId, ProposalId),
+    /// A body held an election: open seats, candidates, and electors who voted. The winners follow.
+    ElectionHeld(BodyId, u32, u32, u32),
+    /// The meeting that was to elect a body missed its quorum: electors present, and the tick of the next attempt.
+    ElectionPostponed(BodyId, u32, u32),
+    /// A party that was removed from a body may hold a seat in it again.
+    BarEnded(PartyId, BodyId),
 }

@@ -35,6 +35,7 @@ mod discovery_oracle;
 mod disks;
 mod drafting;
 mod edit;
+mod elections;
 mod electorates;
 mod ending;
 mod evolution;

@@ -46,6 +46,8 @@ pub enum Flaw {
     BlindVote,
     /// Money can leave without meeting a spending limit or the terms of exit.
     BypassedRule,
+    /// An election has fewer eligible candidates than seats.
+    UnfilledSeats,
 }
 
 /// One drafting error.

@@ -18,14 +18,25 @@ pub enum Ballot {
     Block,
     /// Electors rank the candidates, and the seats are filled one after another by instant run-off.
     Ranked,
+    /// The single transferable vote, by the Scottish rules: electors rank the candidates, and seats are shared proportionally.
+    Stv,
 }
 
-/// Recall: the electors are polled at regular intervals, and recalled seat holders may not run in the election that follows.
+/// Where the electors vote.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum Venue {
+    /// At a meeting of the electing body, with its attendance and its quorum.
+    Meeting,
+}
+
+/// Recall: the electors are polled at regular intervals, and recalled seat holders may not stand for the term that follows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields, bound(deserialize = "T: Deserialize<'de> + From<Length>"))]
 #[schemars(rename = "RecallFile", bound = "T: JsonSchema + Serialize + From<Length>")]
 pub struct Recall<T = Ticks> {
-    /// Share of the electors who must be dissatisfied for a recall, 0 to 1; meeting it exactly is enough.
+    /// Share of all electors who must want a recall, 0 to 1; meeting it exactly is enough. They want one if they distrust somebody
+    /// in office, or are disappointed by what those in office have let pass.
     #[serde(deserialize_with = "Threshold::read")]
     #[schemars(with = "Threshold")]
     pub share: Ratio,
@@ -43,17 +54,17 @@ fn thirty_days<T: From<Length>>() -> T {
 #[serde(deny_unknown_fields, bound(deserialize = "B: Deserialize<'de>, T: Deserialize<'de> + From<Length>"))]
 #[schemars(rename = "ElectedFile", bound = "B: JsonSchema + Serialize, T: JsonSchema + Serialize + From<Length>")]
 pub struct Election<B = BodyId, T = Ticks> {
-    /// The electing body. All its members vote, for the other candidates closest to their own
-    /// preferred position, and avoid those whom they distrust.
+    /// The electing body. Its members vote for the candidates closest to their own preferred position, and avoid those whom they
+    /// distrust. All take part, unless their group has a `turnout` or the election is held `at` a meeting.
     pub by: B,
     /// Seats to be filled, from 1.
     pub seats: u32,
     /// Term of office, above 0.
     pub term: T,
-    /// Number of votes that each elector has. Default: `single`.
+    /// How electors vote, and how the votes are counted. Default: `single`.
     #[serde(default)]
     pub ballot: Ballot,
-    /// Maximum number of consecutive terms, from 1. Absent: any number.
+    /// Maximum number of consecutive terms, from 1; the rest of a term after a vacancy does not count. Absent: any number.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub terms: Option<u32>,
     /// Conditions for recalling seat holders before their term ends. Absent: never.
@@ -78,6 +89,20 @@ pub struct Election<B = BodyId, T = Ticks> {
     /// open seats. Absent: everybody is on the ballot.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub nomination: Option<u32>,
+    /// Where the electors vote. With `meeting`, a term ends at the regular meeting nearest to its end, and those in office stay
+    /// until a meeting has its quorum. Absent: in a ballot on the day on which the term ends, without a quorum.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub at: Option<Venue>,
+    /// Most seats that the members of one group hold at once, from 1, as for employees of one company. Absent: any number.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub per_group_at_most: Option<u32>,
+    /// The electors hold a by-election only when less than this share of the `seats` is filled, above 0 and up to 1; needs
+    /// `by_election`. Until then a vacant seat stays vacant, or is filled by `co_opted_by`. Absent: for every vacancy.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub by_election_below: Option<Ratio>,
+    /// Time from the end of the last term that `terms` allows until a member may stand again, above 0. Absent: one term.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub returns_after: Option<T>,
 }
 
 impl Election {
@@ -95,6 +120,10 @@ impl Election {
             by_election: None,
             co_opted_by: None,
             nomination: None,
+            at: None,
+            per_group_at_most: None,
+            by_election_below: None,
+            returns_after: None,
         }
     }
 
@@ -119,7 +148,7 @@ impl Election {
     /// As [`Election::seats_won`], if every unit of weight could vote by itself.
     pub(crate) fn seats_won_by_weight(&self, electors: u64, others: u64) -> u32 {
         match self.ballot {
-            Ballot::Single => {
+            Ballot::Single | Ballot::Stv => {
                 let is_sure = |won: &u32| electors / u64::from(*won) > others / u64::from(self.seats - won + 1);
                 (1..=self.seats).take_while(is_sure).last().unwrap_or(0)
             }
@@ -131,7 +160,7 @@ impl Election {
     /// Votes of each elector.
     pub fn votes_each(&self) -> u32 {
         match self.ballot {
-            Ballot::Single => 1,
+            Ballot::Single | Ballot::Stv => 1,
             Ballot::Block | Ballot::Ranked => self.seats,
         }
     }
@@ -141,7 +170,7 @@ impl Election {
         let recall = |recall: Recall| {
             let (every, share) = (time(recall.every), at_least(recall.share, exact_part));
             Prose::of(format!("every {every} those in office can be recalled by {share} of the electors"))
-                .and("an election follows at once, in which they may not stand")
+                .and("an election follows at once, and they may not stand in it or for a vacancy until a full term has passed")
         };
         let weight = self.weight.and_then(|basis| match basis {
             Basis::PerSeat => None,
@@ -154,20 +183,54 @@ impl Election {
         let votes =
             if is_partial { "one candidate for each open seat".to_owned() } else { counted(self.votes_each(), "candidate") };
         let seats = counted(self.seats, "seat");
+        let earlier = if self.ballot == Ballot::Stv { " that no earlier stage of the count breaks" } else { "" };
+        let cap = |most| format!("no group holds more than {}; its further candidates are passed over", counted(most, "seat"));
         let (ballot, count) = match self.ballot {
             Ballot::Single | Ballot::Block => (format!("each elector votes for {votes}"), "the most votes win"),
             Ballot::Ranked => ("each elector ranks the candidates".to_owned(), "each seat in turn is filled by instant run-off"),
+            Ballot::Stv => (
+                "each elector ranks the candidates".to_owned(),
+                "the seats are filled by the single transferable vote, with the Droop quota and the Scottish rules",
+            ),
         };
         Prose::of(format!("they are the candidates for {seats}, filled every {} by a vote of {electors}", time(self.term)))
             .and_any(self.nomination.map(|votes| format!("a nomination needs the support of {}", counted(votes, "vote"))))
             .and(ballot)
             .and_any(weight.map(|weight| format!("electors are weighted by {weight}")))
-            .and(format!("{count}; a tie is decided by lot"))
-            .and_any(self.terms.map(|most| format!("nobody serves more than {} in a row", counted(most, "term"))))
+            .and(format!("{count}; a tie{earlier} is decided by lot"))
+            .and("a candidate needs no least number of votes, so one who is unopposed is elected")
+            .and_any(self.per_group_at_most.map(cap))
+            .then(self.terms.map(|most| term_limit_provisions(most, self.returns_after.map(time))))
             .and_any(self.staggered.map(|classes| format!("the terms are staggered over {}", counted(classes, "election"))))
-            .and_any(self.by_election.map(|delay| format!("a vacant seat is filled by a by-election after {}", time(delay))))
+            .and_any(self.by_election.map(|delay| self.by_election_provision(&time(delay))))
             .then(self.recall.map(recall))
     }
+
+    fn by_election_provision(&self, delay: &str) -> String {
+        match self.by_election_below.filter(|_| self.co_opted_by.is_none()).map(exact_part) {
+            Some(share) => {
+                format!("seats stay vacant until less than {share} of them are held; a by-election then fills all after {delay}")
+            }
+            None => format!("a vacant seat is filled by a by-election after {delay}"),
+        }
+    }
+
+    /// Returns whether so few seats are filled that `by_election_below` calls for a by-election.
+    #[doc(hidden)]
+    pub fn is_depleted(&self, n_filled: usize) -> bool {
+        self.by_election_below.is_some_and(|share| !share.is_reached_by(n_filled as u64, self.seats.into()))
+    }
+}
+
+/// Describes a term limit, after which a member waits this long, or else for one term.
+#[doc(hidden)]
+pub fn term_limit_provisions(most: u32, wait: Option<String>) -> Prose {
+    let pause = wait.as_ref().map_or_else(|| "a full term".to_owned(), |wait| format!("a full term, or of {wait},"));
+    let wait = wait.unwrap_or_else(|| "a full term".to_owned());
+    Prose::of(format!("nobody serves more than {} in a row", counted(most, "term")))
+        .and(format!("whoever reaches that limit may not stand, even for a vacancy, until {wait} after the last one ends"))
+        .and_if(most > 1, format!("below the limit, a break of {pause} starts the count anew"))
+        .and("filling a vacancy for the rest of a term does not count as a term")
 }
 
 /// Puts the candidates in the order in which they are seated: most votes first, ties to the earlier one. Nobody is seated without

@@ -15,7 +15,7 @@ mod protesting;
 mod whistleblowing;
 
 pub(crate) use ballots_and_objections::{keep_prospective_supporters, keep_supporters};
-pub(crate) use electing::ElectionCount;
+pub(crate) use electing::{ElectionCount, support_recall};
 pub use electing::{elect, want_recall};
 pub use joint_ballot::choose;
 pub use leaving::decide as decide_to_leave;

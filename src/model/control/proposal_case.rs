@@ -152,9 +152,10 @@ impl<'w> ProposalCase<'w> {
             (election.weight.is_some_and(|basis| basis != Basis::PerSeat), "this is not computed for weighted elections"),
             (!body.ex_officio.is_empty(), "this is not computed for a body with ex officio seats"),
             (
-                election.staggered.is_some() && election.ballot == Ballot::Single,
+                election.staggered.is_some() && matches!(election.ballot, Ballot::Single | Ballot::Stv),
                 "this is not computed for staggered terms with one vote for each elector",
             ),
+            (election.per_group_at_most.is_some(), "this is not computed where the seats of one group are capped"),
             (self.route[id.idx()].chair.is_some(), "this is not computed for an elected body with a casting vote"),
             (self.recused_groups(id).next().is_some(), "this is not computed where elected members stand aside as a group"),
         ];
@@ -216,7 +217,7 @@ impl<'w> ProposalCase<'w> {
         let mut seats: Vec<(PartyId, Seat)> = holders.map(|(group, party, weight)| (party, Seat { group, weight })).collect();
         if let Some((election, body)) = self.election_rule(id).zip(self.deciding_body(id)).filter(|_| electors_play) {
             let electors: Vec<PartyId> = chairs.members(election.by).collect();
-            // Nobody is seated without a vote.
+            // Seats that get no vote are filled by lot, and are left out.
             let filled =
                 election.seats.min(chairs.n_seats(body)).min(election.votes_each().saturating_mul(electors.len() as u32));
             return Assembly { seats, seating: Seating::Election(Election { seats: filled, ..election }, electors) };

@@ -2,7 +2,8 @@
 
 use crate::world::World;
 use folkmoot_base::power::ElectedSeats;
-use folkmoot_base::units::{BodyId, PartyId, Weight};
+use folkmoot_base::rules::election::Ballot;
+use folkmoot_base::units::{BodyId, GroupId, PartyId, Weight};
 use std::collections::BTreeMap;
 
 /// One seat of a body.
@@ -44,35 +45,52 @@ impl StandIns {
         let mut places = Vec::from_iter(members.map(|member| place(member, false)));
         let Some(rule) = body.elected.filter(|_| !above.contains(&id)) else { return places };
         let weight = world.elector_weights(&rule);
-        let electors = self.elect(world, rule.by, &[above, &[id]].concat());
-        let mut electors = Vec::from_iter(electors.iter().map(|elector| (elector.player, Weight(weight(elector.member)))));
-        electors.retain(|(_, weight)| weight.0 > 0);
+        let mut voters = self.elect(world, rule.by, &[above, &[id]].concat());
+        voters.retain(|voter| weight(voter.member) > 0);
+        let electors = Vec::from_iter(voters.iter().map(|voter| (voter.player, Weight(weight(voter.member)))));
         if electors.is_empty() {
             return places;
         }
         let group = |party: PartyId| parties.group()[party.idx()];
         let is_elected = |party: PartyId| !body.ex_officio.contains(&group(party));
-        // Nobody is seated without a vote.
-        let n_classes = rule.staggered.unwrap_or(1).max(1) as usize;
-        let n_filled = (rule.votes_each() as usize).saturating_mul(electors.len() * n_classes).min(rule.seats as usize);
-        let n_vacant = n_filled.saturating_sub(places.iter().filter(|place| is_elected(place.member)).count());
-        let may_stand = |party: &PartyId| {
-            let is_seated = places.iter().any(|place| place.member == *party);
-            parties.active()[party.idx()] && body.groups.contains(&group(*party)) && is_elected(*party) && !is_seated
+        let candidates = || {
+            let may_stand =
+                |party: &PartyId| parties.active()[party.idx()] && body.groups.contains(&group(*party)) && is_elected(*party);
+            world.seats().chairs(id).filter(may_stand)
         };
-        let vacant = Vec::from_iter(world.seats().chairs(id).filter(may_stand).take(n_vacant).map(|member| place(member, true)));
-        places.extend(vacant);
+        // Seats that get no vote are filled by lot, and their holders play for themselves.
+        let n_classes = rule.staggered.unwrap_or(1).max(1) as usize;
+        let n_votes = match rule.ballot {
+            Ballot::Stv => electors.iter().map(|(_, weight)| weight.0 as usize).fold(0, usize::saturating_add),
+            _ => (rule.votes_each() as usize).saturating_mul(electors.len()),
+        };
+        let n_filled = n_votes.saturating_mul(n_classes).min(rule.seats as usize);
+        let mut n_vacant = n_filled.saturating_sub(places.iter().filter(|place| is_elected(place.member)).count());
+        for member in candidates() {
+            let n_fellows = || places.iter().filter(|place| group(place.member) == group(member)).count();
+            let is_seated = || places.iter().any(|place| place.member == member);
+            if n_vacant > 0 && !is_seated() && rule.per_group_at_most.is_none_or(|cap| n_fellows() < cap as usize) {
+                places.push(place(member, true));
+                n_vacant -= 1;
+            }
+        }
         places.sort_by_key(|place| place.member);
         let first = parties.active().len() + self.elections.iter().map(|election| election.seats.len()).sum::<usize>();
         let mut seats = Vec::new();
-        for place in places.iter_mut().filter(|place| is_elected(place.member)) {
+        for place in places.iter_mut().filter(|place| is_elected(place.member)).take(n_filled) {
             place.player = PartyId::at(first + seats.len());
             seats.push(place.player);
         }
-        // Staggered seats are filled a class at a time, so one vote each protects a minority only within a class.
+        let cap_of = |own: &GroupId| {
+            let n_seats = rule.per_group_at_most?.min(candidates().filter(|party| group(*party) == *own).count() as u32);
+            Some((n_seats, Vec::from_iter(voters.iter().filter(|voter| group(voter.member) == *own).map(|voter| voter.player))))
+        };
+        let caps = Vec::from_iter(body.groups.iter().filter_map(cap_of));
+        // Staggered seats are filled a class at a time, so one vote each protects a minority only within a class. A cap binds all.
+        let n_classes = if caps.is_empty() { n_classes } else { 1 };
         for class in 0..n_classes {
             let seats = seats.iter().copied().skip(class).step_by(n_classes).collect();
-            self.elections.push(ElectedSeats { rule, electors: electors.clone(), seats });
+            self.elections.push(ElectedSeats { rule, electors: electors.clone(), seats, caps: caps.clone() });
         }
         places
     }

@@ -28,6 +28,7 @@ mod stage_context;
 mod stage_pilot;
 mod time_limits;
 mod turnout;
+mod unfilled_seats;
 mod unreachable_outcomes;
 mod unused_stages;
 
@@ -103,6 +104,7 @@ fn review(scenario: &Scenario, trial: Option<&Observations>, pilot: &mut Pilot) 
     defects.extend(unused.iter().cloned());
     defects.extend(at_the_start(scenario));
     defects.extend(offices::defects(scenario));
+    defects.extend(unfilled_seats::defects(scenario));
     defects.extend(sanctions::defects(Simulation::new(scenario, 0).world()));
     defects.extend(spending_controls::defects(scenario, seen));
     let observe = |trial| turnout::defects(&without_adversary(scenario.clone()), trial, pilot, &defects);

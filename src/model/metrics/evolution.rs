@@ -199,7 +199,7 @@ fn is_moving(scenario: &Scenario, group: GroupId) -> bool {
     let moves = |effect: &Effect| match effect {
         Effect::Joins(movement) | Effect::Leaves(movement) => movement.group == group,
         Effect::Splits { cell, into } => [cell, into].iter().any(|cell| scenario.cells[cell.idx()].group == group),
-        Effect::Purpose(_) | Effect::Loses(_) => false,
+        Effect::Purpose(_) | Effect::Loses(_) | Effect::Election(_) => false,
     };
     scenario.groups.get(group.idx()).is_some_and(|group| group.membership.is_dynamic()) || effects(scenario).any(moves)
 }

@@ -73,6 +73,9 @@ pub struct ProposedFile {
     pub body: String,
     /// Kind of decision whose route decides it. A motion costs nothing, so stages with a `when.cost_above` are skipped.
     pub kind: String,
+    /// How long the member stays out of the body; only a `removal` has this key.
+    #[serde(skip)]
+    pub bars_for: Option<Length>,
 }
 
 /// Stolen money that comes back.

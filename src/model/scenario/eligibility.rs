@@ -1,6 +1,7 @@
 //! Who may hold a seat in a body, beyond belonging to one of its groups.
 
-use folkmoot_base::units::BodyId;
+use super::Body;
+use folkmoot_base::units::{BodyId, Ticks};
 use folkmoot_base::written::{Length, Rate};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -18,6 +19,30 @@ pub struct Eligibility {
     pub deputy: Option<BodyId>,
     /// When members become inactive.
     pub inactive: Option<Inactivity>,
+    /// The limit on terms in all the bodies of `among` together.
+    pub term_limit: Option<TermLimit>,
+    /// How long a removal keeps a member out; `None` for good.
+    pub removal_bars_for: Option<Ticks>,
+}
+
+/// A limit on terms in a row.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct TermLimit {
+    /// Most terms in a row, from 1.
+    pub terms: u32,
+    /// The wait after the last of them; `None` for one term.
+    pub returns_after: Option<Ticks>,
+}
+
+impl Body {
+    /// Returns the limit on its own terms if it is elected, or else on those of the bodies that its members come from.
+    pub(crate) fn term_limit(&self) -> Option<TermLimit> {
+        let own = self
+            .elected
+            .as_ref()
+            .and_then(|elected| Some(TermLimit { terms: elected.terms?, returns_after: elected.returns_after }));
+        own.or(self.eligibility.term_limit)
+    }
 }
 
 /// A limit on the seats that one member holds at once. A member at the limit cannot stand for another.
@@ -30,6 +55,10 @@ pub struct Incompatibility<B = BodyId> {
     /// Most seats that one member holds in all of these bodies together, from 1. Default: 1.
     #[serde(default = "one")]
     pub seats_at_most: u32,
+    /// Cooling-off time, above 0: a seat still counts for this long after a member leaves it, except for re-election to the same
+    /// body. Absent: it counts only while it is held.
+    #[serde(default, rename = "for", skip_serializing_if = "Option::is_none")]
+    pub cooling_off: Option<Length>,
 }
 
 fn one() -> u32 {

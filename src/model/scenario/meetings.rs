@@ -112,6 +112,14 @@ impl Meetings {
         u32::try_from(next).map_or(Tick::NEVER, Tick)
     }
 
+    /// Returns the regular meeting that is nearest to a tick, of those later than `after`; the earlier of two that are equally near.
+    pub(crate) fn nearest_regular(&self, tick: Tick, after: Tick) -> Option<Tick> {
+        let later = Some(self.next_regular(tick)).filter(|later| *later < Tick::NEVER)?;
+        let from = Tick(tick.0.saturating_sub(later.since(tick).0)).max(after + Ticks(1));
+        let meetings = std::iter::successors(Some(self.next_regular(from)), |day| Some(self.next_regular(*day + Ticks(1))));
+        meetings.take_while(|day| *day < tick).last().or(Some(later))
+    }
+
     /// Returns the longest time between two regular meetings; `None` if there are none.
     pub(crate) fn longest_interval(&self) -> Option<Ticks> {
         match &self.convening.schedule {

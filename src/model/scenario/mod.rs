@@ -43,7 +43,7 @@ pub use calendar::{Dates, DayOfYear, PerCalendar};
 pub use catalogue::{CATALOGUE, PLACEHOLDERS, Term, inline};
 pub use changes::{Among, Bounds, Change, Conditions, Effect, Headcount, Movement, Pending, Recent, Survey};
 use diagnostics::{ambiguous_numbers, error_messages, key_examples, problem, syntax_hints};
-pub use eligibility::{Eligibility, Inactivity, Incompatibility};
+pub use eligibility::{Eligibility, Inactivity, Incompatibility, TermLimit};
 pub(crate) use estimates::{expected_merit, outlook};
 use estimates::{resource_demand, timing};
 pub use file::adversary::{AdversaryFile, InsidersFile};

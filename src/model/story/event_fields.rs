@@ -54,6 +54,7 @@ fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static st
             vec![("stage", json!(stage.name)), ("body", json!(names.decider(world, p, stage).map(|body| &body.name)))]
         }
         Event::Met(..) | Event::MeetingCalled(..) | Event::Adjourned(..) | Event::Tabled(..) => meeting_fields(names, event),
+        Event::ElectionHeld(..) | Event::ElectionPostponed(..) => meeting_fields(names, event),
         Event::NoticeWaived(body, _) | Event::SeatForfeited(_, body) => vec![("body", json!(names.body(body)))],
         Event::AwaitsWindow(_, on) => vec![("for_tick", json!(on))],
         Event::Voted(_, _, choice) => vec![("choice", json!(choice))],
@@ -99,7 +100,7 @@ fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static st
         Event::Joined(party) => vec![("group", json!(names.group(world.parties().group()[party.idx()])))],
         Event::Transferred(_, to) => vec![("becomes", json!(names.party(to)))],
         Event::BecameInactive(_, body, asked) => vec![("body", json!(names.body(body))), ("asked", json!(asked))],
-        Event::BecameActive(_, body) | Event::Disqualified(_, body) | Event::StoodIn(_, body) => {
+        Event::BecameActive(_, body) | Event::Disqualified(_, body) | Event::BarEnded(_, body) | Event::StoodIn(_, body) => {
             vec![("body", json!(names.body(body)))]
         }
         Event::Complaint(_, body) => vec![("body", json!(body.map(|body| names.body(body))))],
@@ -124,6 +125,17 @@ fn meeting_fields(names: &Names, event: &Event) -> Vec<(&'static str, Value)> {
             ]
         }
         Event::Adjourned(body, on) => vec![("body", json!(names.body(body))), ("for_tick", json!(on))],
+        Event::ElectionHeld(body, seats, candidates, voters) => {
+            vec![
+                ("body", json!(names.body(body))),
+                ("seats", json!(seats)),
+                ("candidates", json!(candidates)),
+                ("voters", json!(voters)),
+            ]
+        }
+        Event::ElectionPostponed(body, present, on) => {
+            vec![("body", json!(names.body(body))), ("present", json!(present)), ("for_tick", json!(on))]
+        }
         Event::Tabled(body, _, n) => vec![("body", json!(names.body(body))), ("with_a_say", json!(n))],
         _ => Vec::new(),
     }

@@ -149,6 +149,7 @@ fn member_and_proposal(event: &Event) -> (Option<PartyId>, Option<ProposalId>) {
         | Event::BecameInactive(party, ..)
         | Event::BecameActive(party, _)
         | Event::Disqualified(party, _)
+        | Event::BarEnded(party, _)
         | Event::StoodIn(party, _)
         | Event::Complaint(party, _)
         | Event::SeatForfeited(party, _)
@@ -196,6 +197,8 @@ fn member_and_proposal(event: &Event) -> (Option<PartyId>, Option<ProposalId>) {
         | Event::AuditOrdered(_)
         | Event::Captured(_)
         | Event::Recalled(_)
+        | Event::ElectionHeld(..)
+        | Event::ElectionPostponed(..)
         | Event::Locked(..)
         | Event::Unlocked(..)
         | Event::Protest(_) => (None, None),

@@ -93,6 +93,16 @@ impl Scene<'_> {
             Event::Protest(state) => format!("the protest: {}", words::protest(state)),
             Event::Staked(_, _, amount) => format!("{who} stake{s} {}", money(amount)),
             Event::PaidBack(_, _, amount) => format!("{who} {are} paid {} for what was staked", money(amount)),
+            Event::ElectionHeld(body, n_seats, n_candidates, n_voters) => {
+                let [seats, candidates, voters] =
+                    [(n_seats, "seat"), (n_candidates, "candidate"), (n_voters, "voter")].map(|(n, what)| counted(n, what));
+                format!("the election for {seats} in {} has {candidates} and {voters}", self.names.body(body))
+            }
+            Event::ElectionPostponed(body, n_present, on) => {
+                let (body, present) = (self.names.body(body), counted(n_present, "elector"));
+                format!("the election of {body} is postponed to {}: with {present} present, the meeting has no quorum", day(on))
+            }
+            Event::BarEnded(_, body) => format!("{who} may hold a seat in {} again", self.names.body(body)),
             Event::Recalled(body) => format!("the members of {} are recalled", self.names.body(body)),
             Event::Charged(_, _, cause) => describe_charge(&who, cause),
             Event::Suspended(_) => format!("{who} {are} suspended"),

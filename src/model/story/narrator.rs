@@ -174,7 +174,7 @@ fn narrate(scene: &Scene, strand: &Strand, story: DetailLevel) -> Option<String>
 fn capitalise_line(line: String) -> String {
     let ideas = line.split(' ').nth(1).is_some_and(|word| word.starts_with("idea"));
     let ours = ideas
-        || ["cell ", "the adversary", "the organisation", "the accounts", "the motion"]
+        || ["cell ", "the adversary", "the organisation", "the accounts", "the motion", "the election"]
             .iter()
             .any(|start| line.starts_with(start));
     if ours { capital(&line) } else { line }

@@ -1,6 +1,7 @@
 //! What electors see of an election.
 
 use super::{View, World};
+use folkmoot_base::dice::Purpose;
 use folkmoot_base::rules::Weighting;
 use folkmoot_base::rules::election::{Ballot, Election};
 use folkmoot_base::rules::weight::{Basis, Totals};
@@ -46,9 +47,40 @@ impl<'w> View<'w> {
         self.world.n_open_offices(body)
     }
 
-    /// Whether the electors of a body rank the candidates.
-    pub(crate) fn is_ranked(&self, body: BodyId) -> bool {
-        self.world.scenario.bodies[body.idx()].elected.is_some_and(|elected| elected.ballot == Ballot::Ranked)
+    /// Those of the electors who take part in the election under way.
+    pub(crate) fn election_voters(&self) -> &'w [PartyId] {
+        &self.world.elected_seats.voters
+    }
+
+    /// How the electors of a body vote.
+    pub(crate) fn election_ballot(&self, body: BodyId) -> Ballot {
+        self.world.scenario.bodies[body.idx()].elected.map(|elected| elected.ballot).unwrap_or_default()
+    }
+
+    /// Whether the cap on the seats of one group leaves room for a candidate beside these winners.
+    pub(crate) fn has_room(&self, body: BodyId, candidate: PartyId, winners: impl Iterator<Item = PartyId>) -> bool {
+        let (group, n_places) = (&self.world.parties.group, self.world.n_places_for(candidate, body));
+        n_places == usize::MAX || winners.filter(|winner| group[winner.idx()] == group[candidate.idx()]).count() < n_places
+    }
+
+    /// Those who hold the elected seats of a body.
+    pub(crate) fn office_holders(&self, body: BodyId) -> impl Iterator<Item = PartyId> + 'w {
+        self.world.elected_seats.holders(body)
+    }
+
+    /// Those who may recall a body.
+    pub(crate) fn recalling_members(&self, body: BodyId) -> impl Iterator<Item = PartyId> + 'w {
+        self.members(self.world.scenario.bodies[body.idx()].elected.map_or(body, |elected| elected.by))
+    }
+
+    /// An elector's satisfaction with what those in office have let pass, and the level below which it leaves.
+    pub(crate) fn approval_and_exit_threshold(&self, body: BodyId, elector: PartyId) -> (f64, f64) {
+        (self.world.approval_of(body, elector), self.world.parties.exit_threshold[elector.idx()])
+    }
+
+    /// The distrust that an elector puts up with in those whom it has elected, strictly between 0 and 1 and fixed for a run.
+    pub(crate) fn tolerated_distrust(&self, body: BodyId, elector: PartyId) -> f64 {
+        self.world.uniform_draw(elector, Purpose::Election, self.world.scenario.bodies[body.idx()].key)
     }
 
     /// The support that a nomination needs today, in the units of [`View::elector_weights`]; `None` if it needs none.
@@ -67,9 +99,8 @@ impl<'w> View<'w> {
     /// Those who stand for a seat in a body, each with its chair.
     pub fn candidates(&self, body: BodyId) -> impl Iterator<Item = (usize, PartyId)> + 'w {
         let world = self.world;
-        let elected = world.scenario.bodies[body.idx()].elected.as_ref();
-        let stands =
-            move |(seat, party): &(usize, PartyId)| elected.is_some_and(|rule| world.may_be_candidate(rule, body, *seat, *party));
+        let is_elected = world.scenario.bodies[body.idx()].elected.is_some();
+        let stands = move |(_, party): &(usize, PartyId)| is_elected && world.may_be_candidate(*party, body);
         world.seats.numbered_chairs(body).map(|(seat, party)| (seat as usize, party)).filter(stands)
     }
 
@@ -87,10 +118,22 @@ impl<'w> View<'w> {
         world.parties.distrust[candidate.idx()].max(if world.adversary.is_exposed(candidate) { reaction } else { 0.0 })
     }
 
+    /// Whether an elector is an insider who has an insider among those in office, exposed or not.
+    pub(crate) fn has_insider_in_office(&self, elector: PartyId, body: BodyId) -> bool {
+        let bought = &self.world.parties.bought;
+        bought[elector.idx()] && self.office_holders(body).any(|holder| bought[holder.idx()])
+    }
+
     /// Whether an elector and a candidate are both insiders, and the candidate has not been exposed.
     pub(crate) fn is_accomplice(&self, elector: PartyId, candidate: PartyId) -> bool {
         let bought = &self.world.parties.bought;
         bought[elector.idx()] && bought[candidate.idx()] && !self.world.adversary.is_exposed(candidate)
+    }
+
+    /// The lot of each candidate; a tie in the count goes to the smaller.
+    pub(crate) fn candidate_lots(&self, body: BodyId) -> impl Fn(PartyId) -> u64 + 'w {
+        let lot = self.world.election_lots(body);
+        move |candidate| lot(candidate).0
     }
 
     /// The lot by which an elector chooses among candidates whom it likes equally. Insiders share theirs.

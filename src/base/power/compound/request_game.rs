@@ -35,6 +35,9 @@ pub struct ElectedSeats {
     pub electors: Vec<(PartyId, Weight)>,
     /// The stand-in player of each seat.
     pub seats: Vec<PartyId>,
+    /// Where the seats of one group are capped: for each group of candidates, the most seats that it can hold and its electors. A
+    /// coalition can seat the candidates of a group only if it has one of these electors, or if there are none.
+    pub caps: Vec<(u32, Vec<PartyId>)>,
 }
 
 /// The probability with which each coalition gets a request paid while everybody else tries to stop it.
@@ -72,6 +75,15 @@ struct Contest {
     is_even: bool,
     /// What each seat adds to a tally, lightest first.
     seats: Vec<TallyContribution>,
+    caps: Vec<GroupCap>,
+}
+
+/// The seats that one group can hold, and the counter of its electors.
+#[derive(Clone, Copy, Debug)]
+struct GroupCap {
+    n_seats: u32,
+    counter: usize,
+    n_electors: u32,
 }
 
 /// What each party adds to one counter.
@@ -153,8 +165,14 @@ impl RequestGame {
         }
         let rule = Election { seats: election.seats.len() as u32, ..election.rule };
         let is_even = election.electors.is_sorted_by(|one, next| one.1 == next.1);
-        self.elections.push(Contest { rule, counter, electorate, is_even, seats: Vec::new() });
         self.n_counters += 1;
+        let mut caps = Vec::new();
+        for (n_seats, electors) in &election.caps {
+            into.extend(electors.iter().map(|party| (*party, (self.n_counters, ONE_HEAD))));
+            caps.push(GroupCap { n_seats: *n_seats, counter: self.n_counters, n_electors: electors.len() as u32 });
+            self.n_counters += 1;
+        }
+        self.elections.push(Contest { rule, counter, electorate, is_even, seats: Vec::new(), caps });
     }
 
     /// Moves the votes of the stand-ins, whose ids follow those of all members, to their elections.
@@ -178,9 +196,13 @@ impl RequestGame {
         &self.parties
     }
 
-    /// Returns whether a stage is no voting game, or unequal electors have one vote each for several seats.
+    /// Returns whether a stage is no voting game, unequal electors have one vote each for several seats, or capped seats are
+    /// shared proportionally a class at a time.
     pub fn is_approximate(&self) -> bool {
-        let is_rough = |contest: &Contest| !contest.is_even && contest.rule.ballot == Ballot::Single && contest.rule.seats > 1;
+        let is_rough = |Contest { rule, is_even, caps, .. }: &Contest| {
+            let is_staggered = rule.staggered.is_some() && matches!(rule.ballot, Ballot::Single | Ballot::Stv);
+            !is_even && rule.ballot == Ballot::Single && rule.seats > 1 || is_staggered && !caps.is_empty()
+        };
         self.elections.iter().any(is_rough)
             || self.ways.iter().flat_map(|way| &way.game.stages).any(|(stage, _)| stage.is_by_chance)
     }
@@ -200,7 +222,7 @@ impl RequestGame {
     pub(super) fn value(&self, tally: &[Side]) -> f64 {
         let mut tally = Cow::Borrowed(tally);
         for contest in &self.elections {
-            let n_won = contest.seats_won(tally[contest.counter]) as usize;
+            let n_won = contest.seats_won(&tally) as usize;
             contest.seats[..n_won].iter().for_each(|votes| add_votes(tally.to_mut(), votes, true));
         }
         let has = |right: Option<usize>| right.is_none_or(|counter| tally[counter].seats > 0);
@@ -231,16 +253,31 @@ impl Way {
 }
 
 impl Contest {
-    fn seats_won(&self, own: Side) -> u32 {
+    fn seats_won(&self, tally: &[Side]) -> u32 {
+        let by_votes = self.seats_won_by_votes(tally[self.counter]);
+        if self.caps.is_empty() {
+            return by_votes;
+        }
+        let (mut own_room, mut others_room) = (0, 0);
+        for cap in &self.caps {
+            let n_own = tally[cap.counter].seats;
+            own_room += if cap.n_electors == 0 || n_own > 0 { cap.n_seats } else { 0 };
+            others_room += if cap.n_electors == 0 || n_own < cap.n_electors { cap.n_seats } else { 0 };
+        }
+        // What the others may not hold falls to the coalition.
+        by_votes.max(self.rule.seats.saturating_sub(others_room)).min(own_room)
+    }
+
+    fn seats_won_by_votes(&self, own: Side) -> u32 {
         let others = self.electorate - own;
-        if self.is_even {
+        if self.is_even && self.rule.ballot != Ballot::Stv {
             return self.rule.seats_won(own.seats, others.seats);
         }
         let by_weight = self.rule.seats_won_by_weight(own.weight.0, others.weight.0);
         match self.rule.ballot {
             // Nobody on either side can split a vote.
             Ballot::Single => by_weight.max(self.rule.seats.saturating_sub(others.seats)).min(own.seats),
-            Ballot::Block | Ballot::Ranked => by_weight,
+            Ballot::Block | Ballot::Ranked | Ballot::Stv => by_weight,
         }
     }
 }

@@ -3,6 +3,8 @@
 pub mod moloch;
 pub mod run_off;
 pub mod snapshot;
+#[doc(hidden)]
+pub mod stv;
 
 #[cfg(test)]
 mod property_tests;

@@ -4,7 +4,7 @@ use crate::scenario::schema::{SCHEMA, ways};
 use serde_json::Value;
 
 /// Paths, where `*` stands for any name, and what may stand there.
-const EXAMPLE_VALUES: [(&str, &str); 121] = [
+const EXAMPLE_VALUES: &[(&str, &str)] = &[
     ("question", "\"Does a longer window protect us?\""),
     ("without", "\"decisions.operational.route.vote\""),
     ("horizon", "\"2 years\""),
@@ -35,6 +35,8 @@ const EXAMPLE_VALUES: [(&str, &str); 121] = [
     ("bodies.*.elected.weight", "\"contribution\""),
     ("bodies.*.elected.nomination", "2"),
     ("bodies.*.elected.ballot", "\"ranked\""),
+    ("bodies.*.elected.per_group_at_most", "2"),
+    ("bodies.*.removal.bars_for", "\"1 year\""),
     ("bodies.*.elected.staggered", "2"),
     ("bodies.*.elected.by_election", "\"30 days\""),
     ("cells.*.members", "5"),
@@ -234,7 +236,7 @@ instalments = { count = 2, every = "30 days" }
     #[test]
     fn every_example_may_stand_where_it_is_shown() {
         let mut wrong = Vec::new();
-        for (pattern, value) in EXAMPLE_VALUES {
+        for &(pattern, value) in EXAMPLE_VALUES {
             let stage = |word: &str| EXAMPLE_VALUES.iter().find(|(pattern, _)| *pattern == format!("decisions.*.route.*.{word}"));
             let word = pattern.strip_prefix("decisions.*.route.*.").and_then(|rest| rest.split('.').next());
             let word = word.filter(|word| !["when", "on_block", "recuse"].contains(word)).unwrap_or("vote");

@@ -10,6 +10,7 @@ pub mod meetings;
 pub mod paths;
 pub mod people;
 pub mod protest;
+mod removal;
 pub mod route;
 pub mod token_amount;
 pub mod work;

@@ -39,8 +39,10 @@ pub struct BodyFile {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub ex_officio: Vec<String>,
     /// How one member is removed from the body: a motion is brought when a theft by that member is discovered, and on
-    /// `complaints`. A removed member stays in the organisation, but cannot return to this body. Absent: no removal.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    /// `complaints`. A removed member stays in the organisation, but cannot return to this body, unless `bars_for` is set.
+    /// Absent: no removal.
+    #[serde(default, with = "super::removal", skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<super::removal::RemovalFile>")]
     pub removal: Option<ProposedFile>,
     /// Complaints against the holder of a seat, each of which leads to a motion for `removal`. Absent: only a theft does.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -49,6 +51,13 @@ pub struct BodyFile {
     /// directors or a committee of office holders. Default: none is required.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub among: Vec<String>,
+    /// Most terms in a row, from 1, that a member serves in all the elected bodies of `among` together, for a body without
+    /// elections of its own. A term that lies within another counts once. Absent: any number.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub terms: Option<u32>,
+    /// Time from the end of the last term that `terms` allows until a member may stand again, above 0. Absent: one term.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub returns_after: Option<Length>,
     /// Elected bodies in which a member may hold only so many seats at once, this body included. Absent: no limit.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub incompatible: Option<crate::scenario::Incompatibility<String>>,

@@ -97,6 +97,7 @@ const ROWS: &[(&str, &str, Stops, bool)] = &[
     ("meets.quorum", "Quorum of a meeting", QUORUMS, true),
     ("elected.seats", "Elected seats", COUNTS, true),
     ("elected.term", "Term of office", YEARS, true),
+    ("elected.per_group_at_most", "Most seats for one group", COUNTS, false),
     ("drawn.seats", "Seats drawn by lot", COUNTS, true),
     ("people.*.count", "Members", COUNTS, true),
     ("people.*.seats", "Sits in", NO_STOPS, true),

@@ -28,7 +28,7 @@ impl Resolver<'_, '_> {
                 body.clone_from(&through.name);
             }
             let path = if *is_attack { path.clone() } else { format!("{path}.proposed") };
-            self.add_motion_stream(&path, name, &ProposedFile { body, kind }, sources);
+            self.add_motion_stream(&path, name, &ProposedFile { body, kind, bars_for: None }, sources);
         }
     }
 
@@ -136,6 +136,16 @@ impl Resolver<'_, '_> {
             }
             Effect::Purpose(jump) => Effect::Purpose(self.resolve_position(&format!("{path}.purpose"), jump)),
             Effect::Loses(share) => Effect::Loses(*share),
+            Effect::Election(body) => {
+                let (path, errors) = (format!("{path}.election"), self.problems.len());
+                let id = self.body_id(&path, body);
+                let is_elected = self.file.bodies.0.iter().any(|(name, written)| name == body && written.elected.is_some());
+                if self.is_fully_parsed && self.problems.len() == errors && !is_elected {
+                    let message = format!("expected an elected body, found `{body}`, which has no elections");
+                    self.error_hint(&path, message, format!("give `{body}` `elected`, or name another body"));
+                }
+                Effect::Election(id)
+            }
         }
     }
 }

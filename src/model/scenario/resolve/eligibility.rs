@@ -3,9 +3,10 @@
 use super::Resolver;
 use super::routes::Participants;
 use crate::scenario::file::BodyFile;
-use crate::scenario::{Body, Eligibility, Group, Inactivity, Incompatibility};
+use crate::scenario::{Body, Eligibility, Group, Inactivity, Incompatibility, TermLimit};
 use folkmoot_base::rules::weight::Basis;
-use folkmoot_base::units::BodyId;
+use folkmoot_base::units::{BodyId, Ticks};
+use folkmoot_base::written::Length;
 
 impl Resolver<'_, '_> {
     /// Returns the conditions on the seats of one of these bodies.
@@ -16,13 +17,44 @@ impl Resolver<'_, '_> {
             other.elected.filter(|_| other.ex_officio.is_empty()).map(|elected| elected.seats)
         };
         let max_seats = among.iter().try_fold(0_u32, |sum, other| Some(sum.saturating_add(elected_seats(other)?)));
+        let path = format!("bodies.{}", bodies[id.idx()].name);
+        let bars_for = written.removal.as_ref().and_then(|removal| removal.bars_for);
         Eligibility {
+            term_limit: self.resolve_limit_across_offices(
+                &path,
+                written,
+                among.iter().any(|it| bodies[it.idx()].elected.is_some()),
+            ),
+            removal_bars_for: bars_for.map(|time| self.positive_ticks(&format!("{path}.removal.bars_for"), time)),
             max_seats: max_seats.filter(|_| !among.is_empty()),
             among,
             incompatible: written.incompatible.as_ref().map(|limit| self.resolve_incompatibility(id, limit, bodies)),
             deputy: written.deputy.as_ref().and_then(|name| self.resolve_deputy(id, name, bodies)),
             inactive: written.inactive.inspect(|inactive| self.check_inactivity(&bodies[id.idx()], inactive)),
         }
+    }
+
+    fn resolve_limit_across_offices(&mut self, path: &str, written: &BodyFile, has_offices: bool) -> Option<TermLimit> {
+        let returns_after = self.resolve_term_limit_wait(path, written.terms, written.returns_after);
+        let (terms, path) = (written.terms?, format!("{path}.terms"));
+        if written.elected.is_some() {
+            let message = "expected `terms` inside `elected` for a body with elections of its own, found it beside";
+            self.error_hint(&path, message, format!("write `elected.terms = {terms}`"));
+        } else if self.is_fully_parsed && !has_offices {
+            let message = "expected an elected body in `among` beside `terms`, found none";
+            self.error_hint(&path, message, "name the offices whose terms count, as in `among = [\"president\", \"treasurer\"]`");
+        }
+        Some(TermLimit { terms, returns_after })
+    }
+
+    /// Checks the `terms` and `returns_after` of the table at a path, and returns the latter.
+    pub(super) fn resolve_term_limit_wait(&mut self, path: &str, terms: Option<u32>, wait: Option<Length>) -> Option<Ticks> {
+        self.check_positive(&format!("{path}.terms"), "term", terms, "omit `terms` for no term limit");
+        let (wait, path) = (wait?, format!("{path}.returns_after"));
+        if terms.is_none() && self.is_fully_parsed {
+            self.error_hint(&path, "expected `terms` beside `returns_after`, found none", "add a term limit, as in `terms = 2`");
+        }
+        Some(self.positive_ticks(&path, wait))
     }
 
     /// Warns of offices that stay empty and special meetings that cannot be called.
@@ -112,7 +144,8 @@ impl Resolver<'_, '_> {
                 format!("expected fewer seats than the {} bodies have for one member, found {}", with.len(), limit.seats_at_most);
             self.error_hint(&path, message, "name more bodies in `with`, or lower `seats_at_most`");
         }
-        Incompatibility { with, seats_at_most: limit.seats_at_most }
+        limit.cooling_off.into_iter().for_each(|time| _ = self.positive_ticks(&format!("{path}.for"), time));
+        Incompatibility { with, seats_at_most: limit.seats_at_most, cooling_off: limit.cooling_off }
     }
 
     fn resolve_deputy(&mut self, id: BodyId, name: &str, bodies: &[Body]) -> Option<BodyId> {

@@ -23,7 +23,7 @@ impl Resolver<'_, '_> {
             replaced_after.into_iter().for_each(|wait| _ = self.durations.ticks(&format!("{path}.replaced_after"), wait));
             let brings = |effect: &Effect<String, String, _>| match effect {
                 Effect::Joins(Movement { group, .. }) | Effect::Splits { into: group, .. } => group == name,
-                Effect::Leaves(_) | Effect::Purpose(_) | Effect::Loses(_) => false,
+                Effect::Leaves(_) | Effect::Purpose(_) | Effect::Loses(_) | Effect::Election(_) => false,
             };
             if later && self.is_fully_parsed && !self.effects().any(|(_, effect)| brings(effect)) {
                 let hint = format!("give a change `does = [{{ joins = {{ group = \"{name}\" }} }}]`, or remove `later`");

@@ -24,7 +24,7 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Nobody is seated without a vote, so an election in which no elector has any weight fills no seat.
+    /// An election in which no elector has any weight fills no seat.
     pub(super) fn check_electors_have_weight(&mut self, seats: &Participants) {
         let starts_with_reputation = self.file.reputation.as_ref().is_none_or(|reputation| reputation.start.0 > 0);
         for body in seats.bodies {
@@ -69,7 +69,7 @@ impl Resolver<'_, '_> {
     pub(super) fn resolve_election(&mut self, body: &str, elected: &Election<String, Length>) -> Election {
         let path = format!("bodies.{body}.elected");
         self.check_positive(&format!("{path}.seats"), "seat", Some(elected.seats), "");
-        self.check_positive(&format!("{path}.terms"), "term", elected.terms, "omit `terms` for no term limit");
+        self.check_positive(&format!("{path}.per_group_at_most"), "seat", elected.per_group_at_most, "omit the key for no cap");
         let recall = elected.recall.as_ref().map(|recall| {
             if recall.share.num == 0 {
                 let hint = "omit `recall` if members cannot be recalled";
@@ -83,11 +83,13 @@ impl Resolver<'_, '_> {
         }
         elected.weight.into_iter().for_each(|basis| self.check_weight_basis(&path, basis));
         self.check_positive(&format!("{path}.nomination"), "vote", elected.nomination, "omit `nomination` if anybody may stand");
-        if elected.co_opted_by.is_some() && elected.by_election.is_none() {
-            let hint = "add the time that it takes to fill a vacancy, as in `by_election = \"30 days\"`";
-            self.error_hint(&format!("{path}.co_opted_by"), "expected `by_election` beside `co_opted_by`, found none", hint);
-        }
+        self.check_by_elections(&path, elected);
+        self.check_electors_meet(&path, elected);
         Election {
+            at: elected.at,
+            per_group_at_most: elected.per_group_at_most,
+            by_election_below: elected.by_election_below,
+            returns_after: self.resolve_term_limit_wait(&path, elected.terms, elected.returns_after),
             co_opted_by: elected.co_opted_by.as_ref().map(|by| self.body_id(&format!("{path}.co_opted_by"), by)),
             nomination: elected.nomination,
             weight: elected.weight,
@@ -99,6 +101,31 @@ impl Resolver<'_, '_> {
             ballot: elected.ballot,
             terms: elected.terms,
             recall,
+        }
+    }
+
+    fn check_by_elections(&mut self, path: &str, elected: &Election<String, Length>) {
+        let keys = [("co_opted_by", elected.co_opted_by.is_some()), ("by_election_below", elected.by_election_below.is_some())];
+        for (key, _) in keys.into_iter().filter(|(_, is_set)| *is_set && elected.by_election.is_none()) {
+            let hint = "add the time that it takes to fill a vacancy, as in `by_election = \"30 days\"`";
+            self.error_hint(&format!("{path}.{key}"), format!("expected `by_election` beside `{key}`, found none"), hint);
+        }
+        if elected.by_election_below.is_some_and(|share| share.num == 0) {
+            let hint = "omit both `by_election_below` and `by_election` if seats stay vacant";
+            self.error_hint(&format!("{path}.by_election_below"), "expected a share above 0, found 0", hint);
+        }
+    }
+
+    fn check_electors_meet(&mut self, path: &str, Election { at, by, .. }: &Election<String, Length>) {
+        let bodies = self.file.bodies.0.iter().map(|(name, body)| (name, body.meets.is_some()));
+        let mut all = bodies.chain(self.file.cells.0.iter().map(|(name, cell)| (name, cell.meets.is_some())));
+        if at.is_some() && self.is_fully_parsed && all.any(|(name, meets)| name == by && !meets) {
+            let message = format!("expected electors who hold meetings, found `{by}`, which has none");
+            self.error_hint(
+                &format!("{path}.at"),
+                message,
+                format!("give `{by}` `meets = {{ months = [\"May\"] }}`, or remove `at`"),
+            );
         }
     }
 

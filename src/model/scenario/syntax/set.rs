@@ -38,7 +38,7 @@ pub const SETTINGS: [&str; 16] = [
 ];
 
 /// Controls inside a table that can be absent too, each with the number of words before it in its path.
-const CONTROLS: [(usize, &str); 38] = [
+const CONTROLS: &[(usize, &str)] = &[
     (2, "budget"),
     (1, "reserve"),
     (1, "income"),
@@ -72,6 +72,15 @@ const CONTROLS: [(usize, &str); 38] = [
     (2, "deputy"),
     (3, "co_opted_by"),
     (3, "nomination"),
+    (3, "at"),
+    (3, "per_group_at_most"),
+    (3, "by_election_below"),
+    (2, "terms"),
+    (3, "terms"),
+    (2, "returns_after"),
+    (3, "returns_after"),
+    (3, "bars_for"),
+    (3, "for"),
     (2, "urgent"),
     (4, "optional"),
     (5, "delegation"),

@@ -33,7 +33,7 @@ pub fn freeze(document: &Document, file: &ScenarioFile, names: &[String]) -> Res
         match effect {
             Effect::Joins(Movement { group, count, .. }) => add_members(&mut frozen, group, *count),
             Effect::Splits { into, .. } => add_members(&mut frozen, into, None),
-            Effect::Leaves(_) | Effect::Purpose(_) | Effect::Loses(_) => {}
+            Effect::Leaves(_) | Effect::Purpose(_) | Effect::Loses(_) | Effect::Election(_) => {}
         }
     }
     frozen.changes.0.iter_mut().for_each(|(_, change)| change.never = true);

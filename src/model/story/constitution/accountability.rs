@@ -74,9 +74,13 @@ impl TextRenderer<'_> {
         });
         let removal = body.removal.map(|source| {
             let cause = if body.complaints.is_some() { "caught stealing or is complained of" } else { "caught stealing" };
+            let bar = body.eligibility.removal_bars_for.map_or_else(String::new, |time| {
+                let then = if body.elected.is_some() { "may stand again" } else { "has the seat back" };
+                format!(" for {}, and then {then}", self.fmt_time(time))
+            });
             Prose::of(format!("if one of its members is {cause}, {}", self.motion_text(source, "remove")))
                 .and_any(body.complaints.map(complaints_text))
-                .and("that member has no say on the motion and, once removed, stays in the organisation but cannot return to this body")
+                .and(format!("that member has no say on the motion and, once removed, stays in the organisation but cannot return to this body{bar}"))
                 .then(self.time_to_verdict(source))
         });
         Prose::default()

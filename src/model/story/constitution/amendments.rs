@@ -173,6 +173,9 @@ impl TextRenderer<'_> {
             Effect::Splits { cell, into } => format!("the half of {} who joined last form {}", team(cell), team(into)),
             Effect::Purpose(jump) => describe_jump(jump),
             Effect::Loses(share) => format!("{} of the uncommitted money is lost", exact_part(share)),
+            Effect::Election(body) => {
+                format!("all terms in {} end, and an election is held in which those in office may stand", self.the_body(body))
+            }
         }
     }
 

@@ -2,9 +2,10 @@
 
 use super::TextRenderer;
 use super::amendments::frequency;
-use crate::scenario::{Body, Inactivity, Incompatibility};
+use crate::scenario::{Body, Inactivity, Incompatibility, TermLimit};
 use crate::story::words::{joined, list};
-use folkmoot_base::text::{Prose, counted};
+use folkmoot_base::rules::election::{Election, term_limit_provisions};
+use folkmoot_base::text::{Prose, counted, exact_part};
 use folkmoot_base::units::BodyId;
 
 impl TextRenderer<'_> {
@@ -21,14 +22,47 @@ impl TextRenderer<'_> {
         let co_option = |by| {
             format!("in a by-election only {} can vote, and the winner serves until the next regular election", self.the_body(by))
         };
+        let depleted = body.elected.and_then(|elected| elected.co_opted_by.and(elected.by_election_below)).map(|share| {
+            format!("while less than {} of the seats are held, the electors vote in a by-election instead", exact_part(share))
+        });
+        let across_offices = |TermLimit { terms, returns_after }| {
+            Prose::of("terms in any of those bodies count together, and one that lies within another counts once")
+                .then(term_limit_provisions(terms, returns_after.map(|wait| self.fmt_time(wait))))
+        };
+        let cooling_off = |time| {
+            format!("such a seat still counts for {time} after a member leaves it, except for re-election to the same body")
+        };
         Prose::default()
+            .then(body.elected.as_ref().map(|elected| self.election_turnout_clause(elected)))
             .and_any(body.elected.and_then(|elected| elected.co_opted_by).map(co_option))
+            .and_any(depleted)
             .and_if(!rules.among.is_empty(), among)
+            .then(rules.term_limit.map(across_offices))
             .and_any(rules.incompatible.as_ref().map(limit))
+            .and_any(rules.incompatible.as_ref().and_then(|limit| limit.cooling_off).map(cooling_off))
             .and_any(rules.deputy.map(|deputy| {
                 format!("while nobody can act in it, or where all must stand aside, its powers pass to {}", self.the_body(deputy))
             }))
             .then(rules.inactive.map(|rule| inactivity_clause(rule, body.meets.is_some())))
+    }
+
+    fn election_turnout_clause(&self, elected: &Election) -> Prose {
+        let (electors, name) = (&self.scenario.bodies[elected.by.idx()], self.the_body(elected.by));
+        let Some(meets) = electors.meets.as_ref().filter(|_| elected.at.is_some()) else {
+            let has_turnout = electors.groups.iter().any(|group| self.scenario.groups[group.idx()].turnout.is_some());
+            return Prose::default()
+                .and_if(has_turnout && electors.elected.is_none(), "an election needs no quorum: those who turn out decide");
+        };
+        let next =
+            if meets.convening.reconvene.is_some() { "the reconvened meeting, or else the next one" } else { "the next meeting" };
+        let by_election =
+            if meets.convening.special.is_some() { "is held at a special meeting" } else { "waits for a regular meeting" };
+        Prose::of(format!("elections are held at a meeting of {name}, and only those present vote"))
+            .and("the first is held at the start, and needs no quorum")
+            .and_if(meets.are_regular(), "a term ends at the regular meeting that is nearest to its end")
+            .and(format!("if a meeting misses its quorum, or nobody comes, the election waits for {next}"))
+            .and("until then those in office stay, even beyond a term limit, unless they were recalled")
+            .and_if(elected.by_election.is_some(), format!("a by-election by the electors {by_election}"))
     }
 }
 

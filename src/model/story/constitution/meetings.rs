@@ -20,7 +20,7 @@ impl TextRenderer<'_> {
         let notice = format!("a proposal needs notice of {}", self.fmt_time(rules.notice));
         let forfeit = |n| {
             format!(
-                "an elected member who misses {} loses the seat",
+                "an elected member who misses {} loses the seat, and may not stand before that term ends",
                 if n == 1 { "a regular meeting".to_owned() } else { format!("{} regular meetings in a row", count(n)) }
             )
         };

@@ -240,6 +240,11 @@ impl World<'_> {
         }
     }
 
+    /// Finds who comes to a meeting of a body today, whether that is a regular one or not.
+    pub(in crate::world) fn gather_todays_attendees(&mut self, id: BodyId, meets: &Meetings) {
+        self.gather_attendees(id, meets, self.regular_meeting(id).unwrap_or_else(|| self.dated_meeting(id)));
+    }
+
     fn dated_meeting(&self, id: BodyId) -> Key {
         self.scenario.bodies[id.idx()].key.nth(FIRST_DATED_MEETING + u64::from(self.now.0))
     }

@@ -123,6 +123,7 @@ impl World<'_> {
             satisfaction[fear.party.idx()] += if is_his { fear.felt_loss.min(felt) } else { 0.0 };
             !is_his
         });
+        self.hold_to_account(proposal, &|approval, _| approval - felt);
         self.sentiment.stir();
     }
 

@@ -99,7 +99,7 @@ impl World<'_> {
         matches!(next, Next::Reject | Next::Revise { .. })
     }
 
-    /// Returns whether a later election, or the end of a suspension, could fill an empty seat of the body.
+    /// Returns whether a later election, or the end of a suspension or a bar, could fill an empty seat of the body.
     fn can_refill_seat(&self, body: BodyId) -> bool {
         let is_candidate = |(seat, party): (u32, PartyId)| {
             self.parties.active[party.idx()] && !self.seats.is_held(body, seat) && !self.removals.is_removed(party, body)
@@ -107,6 +107,7 @@ impl World<'_> {
         let is_suspended = self.suspended_members().any(|party| self.seats.seat_of(body, party).is_some());
         let Eligibility { among, inactive, .. } = &self.scenario.bodies[body.idx()].eligibility;
         is_suspended
+            || self.removals.has_expiring_bar(body)
             || inactive.is_some()
             || !among.is_empty()
             || self.scenario.bodies[body.idx()].elected.is_some() && self.seats.numbered_chairs(body).any(is_candidate)

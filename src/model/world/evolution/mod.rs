@@ -243,6 +243,7 @@ impl<'s> World<'s> {
                 Effect::Leaves(leaving) => self.send_members_away(leaving, change.key),
                 Effect::Splits { cell, into } => self.split_cell(cell, into),
                 Effect::Purpose(jump) => jump.into_iter().enumerate().for_each(|(axis, by)| self.position.drift(axis, by)),
+                Effect::Election(body) => self.call_election(body),
                 Effect::Loses(share) => {
                     let lost = self.treasury.lose(share);
                     self.events.push(Event::MoneyLost(lost));

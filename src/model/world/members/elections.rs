@@ -1,20 +1,22 @@
-//! Elected seats: their holders, terms, by-elections and recall.
+//! Elected seats: their holders, terms and by-elections.
 
+use super::candidacy::Service;
+use super::election_turnout::CalledMeeting;
+use super::recall::Mandate;
 use crate::event::Event;
 use crate::reuse::{ReusableBuffer, take_each};
 use crate::scenario::Scenario;
 use crate::world::World;
 use folkmoot_base::dice::{Key, Purpose};
-use folkmoot_base::rules::election::{self, Election};
 use folkmoot_base::units::{BodyId, PartyId, Tick};
 
 /// One elected seat.
 #[derive(Clone, Copy, Debug, Default)]
-struct Office {
-    holder: Option<PartyId>,
-    /// When the current term ends; `None` before the first, and after a recall.
-    term_ends: Option<Tick>,
-    next_election: Tick,
+pub(super) struct Office {
+    pub holder: Option<PartyId>,
+    /// When the current term ends; `None` before the first, and after a recall or a dissolution.
+    pub term_ends: Option<Tick>,
+    pub next_election: Tick,
     /// Regular meetings in a row that the holder has missed, where that can cost the seat.
     n_missed: u32,
 }
@@ -23,14 +25,19 @@ struct Office {
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct ElectedSeats {
     /// By body; empty for bodies that are not elected.
-    offices: Vec<Vec<Office>>,
-    /// By body and chair.
-    consecutive_terms: Vec<Vec<u32>>,
-    /// By body and chair: who may not stand in the coming election.
-    is_barred: Vec<Vec<bool>>,
+    pub(super) offices: Vec<Vec<Office>>,
+    /// By body and chair; empty for bodies with neither elections nor a term limit.
+    pub(super) service: Vec<Vec<Service>>,
+    /// By body; `None` before its first election.
+    pub(super) mandates: Vec<Option<Mandate>>,
+    /// By body and group: satisfaction with what those in office have let pass; empty for bodies without a recall.
+    pub(super) approval: Vec<Vec<f64>>,
+    /// By body.
+    pub(super) called_meetings: Vec<Option<CalledMeeting>>,
     /// No body elects before this day.
-    earliest_election: Tick,
-    winning_seats: Vec<usize>,
+    pub(super) earliest_election: Tick,
+    /// Those who take part in the election under way.
+    pub(in crate::world) voters: Vec<PartyId>,
 }
 
 impl ElectedSeats {
@@ -39,64 +46,118 @@ impl ElectedSeats {
         let n_bodies = scenario.bodies.len();
         *self = ElectedSeats {
             offices: take_each(&mut self.offices, n_bodies),
-            consecutive_terms: take_each(&mut self.consecutive_terms, n_bodies),
-            is_barred: take_each(&mut self.is_barred, n_bodies),
+            service: take_each(&mut self.service, n_bodies),
+            mandates: self.mandates.emptied(),
+            approval: take_each(&mut self.approval, n_bodies),
+            called_meetings: self.called_meetings.emptied(),
             earliest_election: Tick(0),
-            winning_seats: self.winning_seats.emptied(),
+            voters: self.voters.emptied(),
         };
+        self.mandates.resize(n_bodies, None);
+        self.called_meetings.resize(n_bodies, None);
         for (idx, body) in scenario.bodies.iter().enumerate() {
+            if body.elected.is_some() || body.term_limit().is_some() {
+                self.service[idx].resize(n_seats(BodyId::at(idx)) as usize, Service::default());
+            }
             let Some(elected) = &body.elected else { continue };
-            let n_chairs = n_seats(BodyId::at(idx));
-            self.offices[idx].resize(n_chairs.min(elected.seats) as usize, Office::default());
-            self.consecutive_terms[idx].resize(n_chairs as usize, 0);
-            self.is_barred[idx].resize(n_chairs as usize, false);
+            self.offices[idx].resize(n_seats(BodyId::at(idx)).min(elected.seats) as usize, Office::default());
+            self.approval[idx].resize(if elected.recall.is_some() { scenario.groups.len() } else { 0 }, 0.0);
         }
     }
-}
 
-impl Office {
-    /// The seat is empty from today on.
-    fn vacate(&mut self, elected: &Election, now: Tick) {
-        (self.holder, self.n_missed) = (None, 0);
-        self.next_election = self.next_election.min(elected.by_election.map_or(Tick::NEVER, |delay| now + delay));
+    /// Returns those who hold a body's elected seats.
+    pub fn holders(&self, body: BodyId) -> impl Iterator<Item = PartyId> + '_ {
+        self.offices[body.idx()].iter().filter_map(|office| office.holder)
+    }
+
+    /// Returns those of them whose seats are not to be filled on this day.
+    pub(super) fn staying(&self, body: BodyId, now: Tick) -> impl Iterator<Item = PartyId> + '_ {
+        self.offices[body.idx()].iter().filter(move |office| office.next_election > now).filter_map(|office| office.holder)
     }
 }
 
 impl<'s> World<'s> {
-    /// Begins the next election of the day, and returns its body; `None` when all have been held.
+    /// Begins the next election of the day, and returns its body; `None` when all have been held or postponed.
     pub(crate) fn begin_due_election(&mut self) -> Option<BodyId> {
-        let World { elected_seats: ElectedSeats { offices, is_barred, earliest_election, .. }, seats, now, .. } = self;
-        if *earliest_election > *now {
-            return None;
+        let now = self.now;
+        while self.elected_seats.earliest_election <= now {
+            let ElectedSeats { offices, earliest_election, .. } = &mut self.elected_seats;
+            *earliest_election = offices.iter().flatten().map(|office| office.next_election).min().unwrap_or(Tick::NEVER);
+            let body = BodyId::at(offices.iter().position(|offices| offices.iter().any(|office| office.next_election <= now))?);
+            // Seats whose election was postponed are filled together with any other.
+            let overdue = offices[body.idx()].iter_mut().filter(|office| office.term_ends.is_none_or(|end| end <= now));
+            overdue.for_each(|office| office.next_election = now);
+            match self.gather_voters(body) {
+                Ok(()) => {
+                    self.keep_holders_until(body, now);
+                    return Some(body);
+                }
+                Err(later) => self.postpone_election(body, later),
+            }
         }
-        *earliest_election = offices.iter().flatten().map(|office| office.next_election).min().unwrap_or(Tick::NEVER);
-        let body = BodyId::at(offices.iter().position(|offices| offices.iter().any(|office| office.next_election <= *now))?);
-        let staying = offices[body.idx()].iter().filter(|office| office.next_election > *now).filter_map(|office| office.holder);
-        staying.filter_map(|party| seats.seat_of(body, party)).for_each(|seat| is_barred[body.idx()][seat as usize] = true);
-        self.bar_holders_of_too_many_seats(body);
-        Some(body)
+        None
     }
 
-    /// Whoever has as many other seats as a limit allows does not stand today. A seat that is also filled today does not count.
-    fn bar_holders_of_too_many_seats(&mut self, body: BodyId) {
-        let World { elected_seats: ElectedSeats { offices, is_barred, .. }, seats, now, .. } = self;
-        let limits = self.scenario.bodies.iter().filter_map(|rules| rules.eligibility.incompatible.as_ref());
-        for limit in limits.filter(|limit| limit.with.contains(&body)) {
-            let staying = limit.with.iter().flat_map(|other| &offices[other.idx()]).filter(|office| office.next_election > *now);
-            let holders = staying.filter_map(|office| office.holder);
-            let is_full =
-                |party: &PartyId| holders.clone().filter(|holder| holder == party).count() >= limit.seats_at_most as usize;
-            let full = holders.clone().filter(is_full).filter_map(|party| seats.seat_of(body, party));
-            full.for_each(|seat| is_barred[body.idx()][seat as usize] = true);
+    /// Those whose seats are to be filled today serve until this morning.
+    fn keep_holders_until(&mut self, body: BodyId, morning: Tick) {
+        for place in 0..self.elected_seats.offices[body.idx()].len() {
+            let office = &mut self.elected_seats.offices[body.idx()][place];
+            if office.next_election <= self.now {
+                office.next_election = morning;
+                office.holder.into_iter().for_each(|party| self.note_end_of_service(party, body, morning));
+            }
         }
+    }
+
+    /// Those in office stay until a later day, unless they were recalled or have meanwhile taken an incompatible seat.
+    fn postpone_election(&mut self, body: BodyId, until: Tick) {
+        for place in 0..self.elected_seats.offices[body.idx()].len() {
+            let Office { holder, next_election, .. } = self.elected_seats.offices[body.idx()][place];
+            let Some(party) = holder.filter(|_| next_election <= self.now) else { continue };
+            let is_recalled = self.is_recalled(party, body);
+            if is_recalled || self.has_too_many_seats(party, body) {
+                self.events.extend((!is_recalled).then_some(Event::Disqualified(party, body)));
+                self.note_end_of_service(party, body, self.now);
+                self.empty_office(body, place);
+            }
+        }
+        self.keep_holders_until(body, until);
+        self.update_seats(self.now);
     }
 
     /// Returns the body that fills today's open seats of another instead of its electors; `None` in a regular election.
     pub(in crate::world) fn co_opting_body(&self, body: BodyId) -> Option<BodyId> {
-        let by = self.scenario.bodies[body.idx()].elected?.co_opted_by?;
+        let elected = self.scenario.bodies[body.idx()].elected.as_ref()?;
+        let by = elected.co_opted_by.filter(|_| !elected.is_depleted(self.elected_seats.holders(body).count()))?;
         let is_mid_term =
             self.elected_seats.offices[body.idx()].iter().all(|office| office.term_ends.is_some_and(|end| end > self.now));
         (is_mid_term && self.seats.members(by).any(|party| self.parties.active[party.idx()])).then_some(by)
+    }
+
+    /// A seat is empty from today on.
+    pub(super) fn vacate_office(&mut self, body: BodyId, place: usize) {
+        self.empty_office(body, place);
+        self.schedule_by_election(body);
+    }
+
+    fn empty_office(&mut self, body: BodyId, place: usize) {
+        let (office, now) = (&mut self.elected_seats.offices[body.idx()][place], self.now);
+        office.n_missed = 0;
+        if let Some(service) = office.holder.take().and_then(|party| self.service_mut(party, body)) {
+            service.left_on = Some(now);
+        }
+    }
+
+    /// Sets a date for filling the vacant seats of a body that have none, if its rules call for that.
+    fn schedule_by_election(&mut self, body: BodyId) {
+        let Some(elected) = &self.scenario.bodies[body.idx()].elected else { return };
+        let is_for_any = elected.by_election_below.is_none() || elected.co_opted_by.is_some();
+        let is_needed = is_for_any || elected.is_depleted(self.elected_seats.holders(body).count());
+        let Some(delay) = elected.by_election.filter(|_| is_needed) else { return };
+        let vacant = self.elected_seats.offices[body.idx()].iter_mut().filter(|office| office.holder.is_none());
+        for office in vacant.filter(|office| office.term_ends.is_some()) {
+            office.next_election = office.next_election.min(self.now + delay);
+        }
     }
 
     /// Returns whether a party is active in a body, and holds a seat in another where that is required.
@@ -107,12 +168,11 @@ impl<'s> World<'s> {
 
     /// The elected seats of those who no longer hold the seat that qualified them fall vacant.
     pub(super) fn vacate_ineligible(&mut self, body: BodyId) {
-        let Some(elected) = &self.scenario.bodies[body.idx()].elected else { return };
         for at in 0..self.elected_seats.offices[body.idx()].len() {
             let Office { holder, next_election, .. } = self.elected_seats.offices[body.idx()][at];
             let holder = holder.filter(|party| self.parties.active[party.idx()] && next_election > self.now);
             if let Some(party) = holder.filter(|party| !self.is_eligible(*party, body)) {
-                self.elected_seats.offices[body.idx()][at].vacate(elected, self.now);
+                self.vacate_office(body, at);
                 self.events.push(Event::Disqualified(party, body));
             }
         }
@@ -128,16 +188,6 @@ impl<'s> World<'s> {
         let holders = self.elected_seats.offices[body.idx()].iter().filter_map(|office| office.holder);
         let n_acting = holders.filter(|party| self.parties.active[party.idx()] && !self.cases.is_suspended(*party)).count();
         self.scenario.bodies[body.idx()].elected.map_or(0, |elected| u64::from(elected.seats) - n_acting as u64)
-    }
-
-    /// Whether the party on a chair of an elected body may stand in today's election.
-    pub(in crate::world) fn may_be_candidate(&self, elected: &Election, body: BodyId, seat: usize, party: PartyId) -> bool {
-        let served = self.elected_seats.consecutive_terms[body.idx()][seat];
-        let is_ex_officio = self.scenario.bodies[body.idx()].ex_officio.contains(&self.parties.group[party.idx()]);
-        let is_barred = self.elected_seats.is_barred[body.idx()][seat] || is_ex_officio;
-        let is_barred = is_barred || !self.is_eligible(party, body);
-        let is_barred = is_barred || self.cases.is_suspended(party) || self.removals.is_removed(party, body);
-        self.parties.active[party.idx()] && !is_barred && self.is_seat_granted(party, body, self.now) && elected.may_stand(served)
     }
 
     /// Returns whether a party holds a seat in a body, or would if it were not suspended.
@@ -156,53 +206,75 @@ impl<'s> World<'s> {
         self.draw_lots(Purpose::Election, self.scenario.bodies[body.idx()].key.nth(self.now.0.into()))
     }
 
-    /// Those with the most votes take the open seats.
+    /// Returns when the term ends that is won today for an open seat, which is filled in this place from 0.
+    pub(super) fn end_of_next_term(&self, body: BodyId, office: &Office, place: usize) -> Tick {
+        let (elected, now) = (self.scenario.bodies[body.idx()].elected.as_ref().expect("only elected bodies elect"), self.now);
+        let due = match office.term_ends {
+            None => now + elected.first_term(place),
+            Some(end) if end > now => return end,
+            // A late election does not shift the rotation.
+            Some(end) if elected.staggered.is_some() && end + elected.term > now => end + elected.term,
+            Some(_) => now + elected.term,
+        };
+        self.election_day(body, due, now)
+    }
+
+    /// The open seats go to the first candidates of a ranking whose groups have room for them.
     ///
-    /// * `votes`: by chair of the body.
-    pub(crate) fn seat_winners(&mut self, body: BodyId, votes: &[u64]) {
-        let elected = self.scenario.bodies[body.idx()].elected.as_ref().expect("only elected bodies elect");
-        let (lot, n_open, now) = (self.election_lots(body), self.n_open_offices(body), self.now);
-        let next_regular = self.elected_seats.offices[body.idx()].iter().filter_map(|office| office.term_ends).min();
-        let co_opted_until = self.co_opting_body(body).and(next_regular);
-        // A body whose members or electors have not come yet holds its first election when they have.
-        let is_premature = self.evolves && (self.is_deserted(body) || self.is_deserted(elected.by));
-        let World {
-            elected_seats: ElectedSeats { offices, consecutive_terms, is_barred, winning_seats, .. }, seats, events, ..
-        } = self;
-        let (offices, served) = (&mut offices[body.idx()], &mut consecutive_terms[body.idx()]);
-        election::elect_with_lots(votes, |seat| lot(seats.chair(body, seat)).0, n_open, winning_seats);
-        let mut is_regular = false;
-        offices
-            .iter_mut()
-            .filter(|office| is_premature && office.term_ends.is_none())
-            .for_each(|office| office.next_election = Tick::NEVER);
-        for (place, office) in offices.iter_mut().filter(|office| office.next_election <= now).enumerate() {
-            let winner = winning_seats.get(place).copied();
-            let term_ends = match office.term_ends {
-                None => now + elected.first_term(place),
-                Some(ends) if ends <= now => now + elected.term,
-                Some(ends) => ends,
-            };
-            // The rest of another's term does not count towards a term limit.
-            if office.term_ends != Some(term_ends) {
-                is_regular = true;
-                winner.into_iter().for_each(|seat| served[seat] += 1);
-            }
-            let holder = winner.map(|seat| seats.chair(body, seat));
-            *office =
-                Office { holder, term_ends: Some(term_ends), next_election: co_opted_until.unwrap_or(term_ends), n_missed: 0 };
-            match holder {
-                Some(party) => events.push(Event::Elected(party, body)),
-                None => office.vacate(elected, now),
+    /// * `ranking`: the chairs of all who stood; the winners of the count, then the runners-up.
+    pub(crate) fn seat_winners(&mut self, body: BodyId, ranking: &[usize]) {
+        let (now, n_open) = (self.now, self.n_open_offices(body));
+        let offices = &self.elected_seats.offices[body.idx()];
+        let co_opted_until = self.co_opting_body(body).and(offices.iter().filter_map(|office| office.term_ends).min());
+        let is_regular = offices.iter().any(|office| office.term_ends.is_none_or(|end| end <= now));
+        for place in 0..offices.len() {
+            if self.elected_seats.offices[body.idx()][place].next_election <= now {
+                self.empty_office(body, place);
             }
         }
-        for (seat, served) in served.iter_mut().enumerate().filter(|(_, served)| is_regular && **served > 0) {
-            if offices.iter().all(|office| office.holder != Some(seats.chair(body, seat))) {
-                *served = 0;
+        if !self.defer_premature_election(body) {
+            if is_regular || !ranking.is_empty() {
+                let (n_candidates, n_voters) = (ranking.len() as u32, self.elected_seats.voters.len() as u32);
+                self.events.push(Event::ElectionHeld(body, n_open, n_candidates, n_voters));
+                self.renew_mandate(body);
             }
+            self.fill_open_offices(body, ranking, co_opted_until);
+            self.schedule_by_election(body);
         }
-        is_barred[body.idx()].fill(false);
         self.update_seats(now);
+    }
+
+    fn fill_open_offices(&mut self, body: BodyId, ranking: &[usize], co_opted_until: Option<Tick>) {
+        let (mut ranking, mut n_filled) = (ranking.iter(), 0);
+        for place in 0..self.elected_seats.offices[body.idx()].len() {
+            let before = self.elected_seats.offices[body.idx()][place];
+            if before.next_election > self.now {
+                continue;
+            }
+            let term_ends = self.end_of_next_term(body, &before, n_filled);
+            let next_election = co_opted_until.unwrap_or(term_ends);
+            let holder =
+                ranking.by_ref().map(|seat| self.seats.chair(body, *seat)).find(|party| self.n_places_for(*party, body) > 0);
+            self.elected_seats.offices[body.idx()][place] =
+                Office { holder, term_ends: Some(term_ends), next_election, n_missed: 0 };
+            n_filled += 1;
+            let Some(party) = holder else { continue };
+            // The rest of another's term does not count towards a term limit.
+            self.note_start_of_service(party, body, (before.term_ends != Some(term_ends)).then_some(term_ends));
+            self.note_end_of_service(party, body, next_election);
+            self.events.push(Event::Elected(party, body));
+        }
+    }
+
+    /// A body whose members or electors have not come yet holds its first election when they have. Returns whether it waits.
+    fn defer_premature_election(&mut self, body: BodyId) -> bool {
+        let by = self.scenario.bodies[body.idx()].elected.map_or(body, |elected| elected.by);
+        let is_first = self.elected_seats.offices[body.idx()].iter().all(|office| office.term_ends.is_none());
+        let is_premature = self.evolves && is_first && (self.is_deserted(body) || self.is_deserted(by));
+        if is_premature {
+            self.elected_seats.offices[body.idx()].iter_mut().for_each(|office| office.next_election = Tick::NEVER);
+        }
+        is_premature
     }
 
     /// Returns whether nobody is there who could hold a seat in a body today.
@@ -214,28 +286,27 @@ impl<'s> World<'s> {
     /// left or been removed falls vacant.
     pub(super) fn mark_office_holders(&mut self, body: BodyId) {
         let rules = &self.scenario.bodies[body.idx()];
-        let World { elected_seats: ElectedSeats { offices, earliest_election, .. }, seats, parties, removals, now, .. } = self;
         // Until its first election, which is today, all members of a body count as electors of another.
-        let elected =
-            rules.elected.as_ref().filter(|_| now.0 > 0 || offices[body.idx()].iter().any(|office| office.next_election > *now));
-        seats.set_all_held(body, elected.is_none());
-        let Some(elected) = elected else { return };
-        for office in &mut offices[body.idx()] {
-            match office.holder {
-                Some(party)
-                    if parties.active[party.idx()]
-                        && rules.groups.contains(&parties.group[party.idx()])
-                        && !removals.is_removed(party, body) =>
-                {
-                    seats.set_held(body, party, true)
-                }
-                Some(_) => office.vacate(elected, *now),
-                None => {}
-            }
-            *earliest_election = office.next_election.min(*earliest_election);
+        let has_begun =
+            self.now.0 > 0 || self.elected_seats.offices[body.idx()].iter().any(|office| office.next_election > self.now);
+        let is_elected = rules.elected.is_some() && has_begun;
+        self.seats.set_all_held(body, !is_elected);
+        if !is_elected {
+            return;
         }
+        for place in 0..self.elected_seats.offices[body.idx()].len() {
+            let Some(party) = self.elected_seats.offices[body.idx()][place].holder else { continue };
+            let is_member = self.parties.active[party.idx()] && rules.groups.contains(&self.parties.group[party.idx()]);
+            if is_member && !self.removals.is_removed(party, body) {
+                self.seats.set_held(body, party, true);
+            } else {
+                self.vacate_office(body, place);
+            }
+        }
+        let ElectedSeats { offices, earliest_election, .. } = &mut self.elected_seats;
+        *earliest_election = offices[body.idx()].iter().map(|office| office.next_election).fold(*earliest_election, Tick::min);
         let ex_officio = rules.ex_officio.iter().flat_map(|group| self.scenario.groups[group.idx()].parties());
-        ex_officio.for_each(|p| seats.set_held(body, PartyId::at(p), true));
+        ex_officio.for_each(|p| self.seats.set_held(body, PartyId::at(p), true));
     }
 
     /// Notes which elected members are missing from the regular meeting under way. One who is suspended is excused.
@@ -246,15 +317,16 @@ impl<'s> World<'s> {
         }
     }
 
-    /// The morning: elected members who have missed too many meetings in a row lose their seats.
+    /// The morning: elected members who have missed too many meetings in a row lose their seats for the rest of the term.
     pub(crate) fn vacate_absentees_seats(&mut self) {
         for (at, rules) in self.scenario.bodies.iter().enumerate() {
             let limit = rules.meets.as_ref().and_then(|meets| meets.convening.seat_lost_after);
-            let (Some(limit), Some(elected), body) = (limit, &rules.elected, BodyId::at(at)) else { continue };
+            let (Some(limit), body) = (limit, BodyId::at(at)) else { continue };
             for place in 0..self.elected_seats.offices[at].len() {
-                let office = &mut self.elected_seats.offices[at][place];
+                let office = self.elected_seats.offices[at][place];
                 let Some(party) = office.holder.filter(|_| office.n_missed >= limit) else { continue };
-                office.vacate(elected, self.now);
+                self.vacate_office(body, place);
+                self.bar_from_standing(party, body, office.term_ends.unwrap_or_default());
                 self.events.push(Event::SeatForfeited(party, body));
                 self.withdraw_from_open_stages(party, |state| state.audience == Some(body));
                 self.update_seats(self.now);
@@ -265,32 +337,18 @@ impl<'s> World<'s> {
     /// Members have come, or been given seats: first elections that found nobody are tried again today.
     pub(in crate::world) fn retry_first_elections(&mut self) {
         let ElectedSeats { offices, earliest_election, .. } = &mut self.elected_seats;
-        for office in offices.iter_mut().flatten().filter(|office| office.term_ends.is_none()) {
+        for office in
+            offices.iter_mut().flatten().filter(|office| office.term_ends.is_none() && office.next_election == Tick::NEVER)
+        {
             (office.next_election, *earliest_election) = (self.now, self.now);
         }
     }
 
-    /// A body whose electors are asked today whether they want another; `None` if this one's are not.
-    pub(crate) fn due_recall_vote(&self, body: usize) -> Option<(BodyId, &'s Election)> {
-        let elected = self.scenario.bodies[body].elected.as_ref()?;
-        let recall = elected.recall?;
-        let asks = self.now.0 > 0 && self.now.0.is_multiple_of(recall.every.0.max(1));
-        asks.then(|| (BodyId::at(body), elected))
-    }
-
-    /// If as many want it as it takes, the elected members of a body go, and may not stand in the election that follows at once.
-    pub(crate) fn resolve_recall_vote(&mut self, body: BodyId, elected: &Election, unhappy: u64) {
-        let World { elected_seats, seats, parties, events, now, .. } = self;
-        let electors = seats.members(elected.by).filter(|party| parties.active[party.idx()]).count() as u64;
-        if elected.recall.is_some_and(|recall| recall.is_wanted_by(unhappy, electors)) {
-            for office in &mut elected_seats.offices[body.idx()] {
-                if let Some(seat) = office.holder.and_then(|party| seats.seat_of(body, party)) {
-                    elected_seats.is_barred[body.idx()][seat as usize] = true;
-                }
-                (office.term_ends, office.next_election) = (None, *now);
-            }
-            elected_seats.earliest_election = *now;
-            events.push(Event::Recalled(body));
-        }
+    /// All terms of a body end, and it is elected anew this morning.
+    pub(in crate::world) fn call_election(&mut self, body: BodyId) {
+        let ElectedSeats { offices, called_meetings, earliest_election, .. } = &mut self.elected_seats;
+        offices[body.idx()].iter_mut().for_each(|office| (office.term_ends, office.next_election) = (None, self.now));
+        called_meetings[body.idx()] = Some(CalledMeeting { on: self.now, is_reconvened: false });
+        *earliest_election = self.now;
     }
 }

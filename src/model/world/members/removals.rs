@@ -4,7 +4,7 @@ use crate::event::{Event, Outcome};
 use crate::reuse::reusable;
 use crate::world::World;
 use crate::world::decisions::motions::Subject;
-use folkmoot_base::units::{BodyId, PartyId, ProposalId, Ticks};
+use folkmoot_base::units::{BodyId, PartyId, ProposalId, Tick, Ticks};
 
 /// Who has been removed from which body, and who may be.
 #[derive(Default)]
@@ -12,7 +12,8 @@ pub(in crate::world) struct Removals {
     /// Those whose thefts were discovered this morning.
     exposed_today: Vec<PartyId>,
     pending: Vec<(PartyId, BodyId, ProposalId)>,
-    removed: Vec<(PartyId, BodyId)>,
+    /// Each with the morning on which the bar ends.
+    removed: Vec<(PartyId, BodyId, Tick)>,
 }
 
 reusable!(Removals: exposed_today, pending, removed);
@@ -24,18 +25,35 @@ impl Removals {
     }
 
     pub fn is_removed(&self, party: PartyId, body: BodyId) -> bool {
-        self.removed.contains(&(party, body))
+        self.removed.iter().any(|removed| (removed.0, removed.1) == (party, body))
     }
 
-    /// Returns the members who may never hold a seat in a body again.
+    /// Returns whether somebody who was removed from a body may return to it one day.
+    pub fn has_expiring_bar(&self, body: BodyId) -> bool {
+        self.removed.iter().any(|(_, from, until)| *from == body && *until < Tick::NEVER)
+    }
+
+    /// Returns the members who are barred from a body by their removal.
     pub fn removed_from(&self, body: BodyId) -> impl Iterator<Item = PartyId> + '_ {
-        self.removed.iter().filter(move |(_, from)| *from == body).map(|(party, _)| *party)
+        self.removed.iter().filter(move |(_, from, _)| *from == body).map(|(party, ..)| *party)
     }
 }
 
 impl World<'_> {
     pub(super) fn note_cause_for_removal(&mut self, party: PartyId) {
         self.removals.exposed_today.push(party);
+    }
+
+    /// The morning: removed members whose bar has run out may hold a seat again.
+    #[inline]
+    pub(crate) fn lift_expired_bars(&mut self) {
+        while let Some(at) = self.removals.removed.iter().position(|(.., until)| *until <= self.now) {
+            let (party, body, _) = self.removals.removed.remove(at);
+            if self.parties.active[party.idx()] {
+                self.events.push(Event::BarEnded(party, body));
+                self.update_seats(self.now);
+            }
+        }
     }
 
     /// Brings a motion against each member exposed or complained of this morning, for each office from which it can be removed.
@@ -88,7 +106,8 @@ impl World<'_> {
             let (party, body, motion) = self.removals.pending.remove(at);
             self.void_proposals(|_, proposal| proposal == motion);
             if self.proposals.outcome[motion.idx()] == Some(Outcome::Executed) && self.parties.active[party.idx()] {
-                self.removals.removed.push((party, body));
+                let bars_for = self.scenario.bodies[body.idx()].eligibility.removal_bars_for;
+                self.removals.removed.push((party, body, bars_for.map_or(Tick::NEVER, |time| self.now + Ticks(1) + time)));
                 self.events.push(Event::Removed(party, body));
                 self.withdraw_from_open_stages(party, |state| state.audience == Some(body));
                 self.update_seats(self.now + Ticks(1));

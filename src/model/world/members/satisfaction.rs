@@ -127,6 +127,8 @@ impl World<'_> {
         }
         let (rate, delivered) = (scenario.value.trust_rate.value(), self.proposals.delivered[at]);
         self.sentiment.expected_merit_by_group.iter_mut().for_each(|trust| *trust += rate * (delivered - *trust));
+        let merit = self.proposals.merit[at];
+        self.hold_to_account(proposal, &|approval, omega| approval + omega * (merit - approval));
         self.penalize_overruling(proposal);
         self.sentiment.stir();
     }

@@ -1,0 +1,129 @@
+//! Who may stand in an election: term limits, bars, incompatible seats and the cap on the seats of one group.
+
+use crate::scenario::{Incompatibility, TermLimit};
+use crate::world::World;
+use folkmoot_base::units::{BodyId, PartyId, Tick};
+
+/// What one member has served in one body.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Service {
+    /// Terms in a row, until `count_resets_on`.
+    n_terms: u32,
+    /// The end of the last of them.
+    counted_until: Tick,
+    count_resets_on: Tick,
+    /// It may not stand before this day; [`Tick::NEVER`] from a recall to the election that follows.
+    pub barred_until: Tick,
+    /// When it last gave up an elected seat.
+    pub left_on: Option<Tick>,
+}
+
+impl Service {
+    fn n_terms_on(&self, day: Tick) -> u32 {
+        if day < self.count_resets_on { self.n_terms } else { 0 }
+    }
+}
+
+impl<'s> World<'s> {
+    /// Returns whether a member of an elected body may stand in today's election.
+    pub(in crate::world) fn may_be_candidate(&self, party: PartyId, body: BodyId) -> bool {
+        let is_ex_officio = self.scenario.bodies[body.idx()].ex_officio.contains(&self.parties.group[party.idx()]);
+        let is_member = self.parties.active[party.idx()] && self.is_seat_granted(party, body, self.now);
+        let is_barred = || {
+            self.cases.is_suspended(party)
+                || self.removals.is_removed(party, body)
+                || self.service(party, body).is_some_and(|service| service.barred_until > self.now)
+                || self.elected_seats.staying(body, self.now).any(|holder| holder == party)
+                || self.has_reached_term_limit(party, body)
+                || self.has_too_many_seats(party, body)
+        };
+        is_member && !is_ex_officio && self.is_eligible(party, body) && !is_barred() && self.n_places_for(party, body) > 0
+    }
+
+    /// Returns how many more seats of a body the group of a party may take today.
+    pub(in crate::world) fn n_places_for(&self, party: PartyId, body: BodyId) -> usize {
+        let cap = self.scenario.bodies[body.idx()].elected.as_ref().and_then(|elected| elected.per_group_at_most);
+        let Some(cap) = cap else { return usize::MAX };
+        let is_fellow = |holder: &PartyId| self.parties.group[holder.idx()] == self.parties.group[party.idx()];
+        (cap as usize).saturating_sub(self.elected_seats.staying(body, self.now).filter(is_fellow).count())
+    }
+
+    /// Returns whether a party has as many other seats as a limit allows. Without a cooling-off time, a seat that is also filled
+    /// today does not count.
+    pub(super) fn has_too_many_seats(&self, party: PartyId, body: BodyId) -> bool {
+        let counts = |other: BodyId, limit: &Incompatibility| match limit.cooling_off {
+            None => self.elected_seats.staying(other, self.now).any(|holder| holder == party),
+            Some(time) => {
+                let left_on = self.service(party, other).and_then(|service| service.left_on);
+                self.elected_seats.holders(other).any(|holder| holder == party)
+                    || left_on.is_some_and(|day| self.now < day + time.ticks(self.scenario.clock))
+            }
+        };
+        let limits = self.scenario.bodies.iter().filter_map(|rules| rules.eligibility.incompatible.as_ref());
+        limits.filter(|limit| limit.with.contains(&body)).any(|limit| {
+            limit.with.iter().filter(|other| **other != body && counts(**other, limit)).count() >= limit.seats_at_most as usize
+        })
+    }
+
+    /// A member at a limit may still take a seat whose term lies within those that have been counted.
+    fn has_reached_term_limit(&self, party: PartyId, body: BodyId) -> bool {
+        let open = || self.elected_seats.offices[body.idx()].iter().filter(|office| office.next_election <= self.now);
+        self.term_limits(body).any(|(limited, limit)| {
+            let at_limit = self.service(party, limited).filter(|service| service.n_terms_on(self.now) >= limit.terms);
+            at_limit.is_some_and(|service| open().any(|office| self.end_of_next_term(body, office, 0) > service.counted_until))
+        })
+    }
+
+    /// Returns the limits towards which a term in an elected body counts, each with the body that declares it.
+    fn term_limits(&self, office: BodyId) -> impl Iterator<Item = (BodyId, TermLimit)> + use<'s> {
+        (0..).map(BodyId::at).zip(&self.scenario.bodies).filter_map(move |(id, body)| {
+            let applies = if body.elected.is_some() { id == office } else { body.eligibility.among.contains(&office) };
+            Some((id, applies.then(|| body.term_limit())??))
+        })
+    }
+
+    /// A party takes a seat today.
+    ///
+    /// * `term_ends`: the end of its term; `None` if it fills a vacancy.
+    pub(super) fn note_start_of_service(&mut self, party: PartyId, office: BodyId, term_ends: Option<Tick>) {
+        let now = self.now;
+        for (limited, _) in self.term_limits(office) {
+            let Some(service) = self.service_mut(party, limited) else { continue };
+            let new_term_ends = term_ends.filter(|end| *end > service.counted_until);
+            service.n_terms = service.n_terms_on(now) + u32::from(new_term_ends.is_some());
+            service.counted_until = new_term_ends.unwrap_or(service.counted_until);
+        }
+    }
+
+    /// A party holds its seat until this morning, as far as is known now. The break that resets its count of terms runs from then,
+    /// or from the end of another seat under the same limit.
+    pub(super) fn note_end_of_service(&mut self, party: PartyId, office: BodyId, morning: Tick) {
+        let Some(elected) = &self.scenario.bodies[office.idx()].elected else { return };
+        for (limited, limit) in self.term_limits(office) {
+            let among = self.scenario.bodies[limited.idx()].eligibility.among.iter().filter(|_| limited != office);
+            let held = among.flat_map(|other| &self.elected_seats.offices[other.idx()]).filter(|seat| seat.holder == Some(party));
+            let end = held.map(|seat| seat.next_election).fold(morning, Tick::max);
+            let after_a_term = self.election_day(office, end + elected.term, end);
+            let after_the_wait = limit.returns_after.map_or(after_a_term, |wait| end + wait);
+            let Some(service) = self.service_mut(party, limited) else { continue };
+            service.counted_until = service.counted_until.min(end);
+            service.count_resets_on =
+                if service.n_terms < limit.terms { after_the_wait.min(after_a_term) } else { after_the_wait };
+        }
+    }
+
+    /// A party may not stand for a body before this morning.
+    pub(super) fn bar_from_standing(&mut self, party: PartyId, body: BodyId, until: Tick) {
+        if let Some(service) = self.service_mut(party, body) {
+            service.barred_until = until;
+        }
+    }
+
+    pub(super) fn service(&self, party: PartyId, body: BodyId) -> Option<&Service> {
+        self.elected_seats.service[body.idx()].get(self.seats.seat_of(body, party)? as usize)
+    }
+
+    pub(super) fn service_mut(&mut self, party: PartyId, body: BodyId) -> Option<&mut Service> {
+        self.elected_seats.service[body.idx()].get_mut(self.seats.seat_of(body, party)? as usize)
+    }
+}
