@@ -127,7 +127,7 @@ impl World<'_> {
         let is_drawn = self.scenario.panel(stage, state.round).is_some();
         let asked_another = || {
             let holder = self.seats.holders(state.stage_state.row, &self.parties.active).next();
-            holder.is_some_and(|(_, party, _)| !state.seats(party))
+            holder.is_none_or(|(_, party, _)| !state.seats(party))
         };
         stage.mechanism.is_alone() && (state.stage_state.electorate.seats == 0 || !is_drawn && asked_another())
     }
