@@ -27,6 +27,7 @@ impl TextRenderer<'_> {
         });
         let across_offices = |TermLimit { terms, returns_after }| {
             Prose::of("terms in any of those bodies count together, and one that lies within another counts once")
+                .and("a break is measured by the term of the office that was held last")
                 .then(term_limit_provisions(terms, returns_after.map(|wait| self.fmt_time(wait))))
         };
         let cooling_off = |time| {
