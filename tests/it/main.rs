@@ -6,6 +6,7 @@ mod advice;
 mod alloc;
 mod anchors;
 mod attack;
+mod auditor;
 mod board;
 mod bounds;
 mod brief;

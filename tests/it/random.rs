@@ -3,6 +3,7 @@
 //! Scenario `n` is the same text on every machine: its choices are uniform numbers at the address (`random scenario`, `n`).
 
 mod changes;
+pub mod combined;
 mod controls;
 
 use crate::determinism::shipped;

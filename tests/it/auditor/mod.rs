@@ -1,0 +1,55 @@
+//! An auditor of runs. It reads a scenario and the events of a run, keeps its own books of seats, terms, commitments and notices,
+//! and checks what `explain` promises. It reads the scenario's data, and calls nothing that the engine decides by.
+
+mod books;
+mod calendar;
+mod counts;
+mod doctored;
+mod elections;
+mod exclusions;
+mod exits;
+mod money;
+mod offices;
+mod report;
+mod run;
+mod samples;
+mod stages;
+
+use folkmoot::event::Event;
+use folkmoot::scenario::Scenario;
+use report::Report;
+use run::Run;
+
+fn audit(scenario: &Scenario, run: &Run) -> Report {
+    let (mut books, mut stages) = (books::Books::new(scenario), stages::Stages::new(scenario));
+    let (mut elections, mut accounts) = (elections::Elections::default(), money::Accounts::default());
+    let (mut notices, mut counts) = (exits::Notices::default(), counts::Counts::default());
+    let (mut exclusions, mut report) = (exclusions::Exclusions::default(), Report::default());
+    for (today, day) in (0..).zip(&run.days) {
+        report.tick = today;
+        books.begin_day(today, day);
+        let mut tallies = day.tallies.iter();
+        accounts.top_up_wallets(&books);
+        for (at, event) in day.events.iter().enumerate() {
+            elections.check(&mut books, event, &mut report);
+            stages.check(&books, event, &day.events[at + 1..], &mut report);
+            if let Event::StageEnded(.., ending) = *event {
+                stages.check_tally(&books, tallies.next().expect("every stage has a tally"), ending, &mut report);
+            }
+            accounts.check(&books, event, &mut report);
+            notices.check(&books, event, &day.events[..at], &mut report);
+            exclusions.check(&books, event, &mut report);
+            counts.enter(&books, event, &day.tallies);
+            books.enter(event, day);
+            if matches!(event, Event::ChangeBegan(_) | Event::ChangeExpired(_)) {
+                accounts.top_up_wallets(&books);
+            }
+        }
+        elections.end_day(&books, &mut report);
+        exclusions.end_day(&books, &mut report);
+        stages.end_day(&books, &mut report);
+        notices.end_day(&books, &mut report);
+    }
+    counts.check(&books, &run.metrics, &mut report);
+    report
+}

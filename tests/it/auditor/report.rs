@@ -1,0 +1,91 @@
+//! The promises that are checked, how often each applied, and the findings.
+
+use std::collections::BTreeMap;
+
+macro_rules! promises {
+    ($($(#[$doc:meta])* $name:ident,)*) => {
+        /// Something that `explain` or the reference says of every run.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+        pub enum Promise {
+            $($(#[$doc])* $name,)*
+        }
+
+        pub const PROMISES: &[Promise] = &[$(Promise::$name,)*];
+    };
+}
+
+promises! {
+    /// Whoever votes, objects or is drawn holds a seat on that day.
+    ActsWithSeat,
+    /// In a stage with a record date, it held one on that date, and has not been excluded since.
+    ActsByRecordDate,
+    /// Whoever must stand aside casts no ballot.
+    StandsAside,
+    /// A tally has no more ballots than those in office cast, and those whose ballots are kept.
+    CountsWithSeat,
+    /// Delegates carry only the votes of members who were entitled and still are.
+    DelegatesWithSeat,
+    /// A council passes nothing without enough approvals that count.
+    EnoughApprovals,
+    /// Without a record date, those entitled are those in office.
+    ElectorateInOffice,
+    /// Only those in office attend a meeting, and each of them has a say.
+    MeetingInOffice,
+    /// A seat is filled anew when its term ends, and not before it is vacant.
+    TermsEnd,
+    /// Whoever is elected may stand, and takes a seat that is open.
+    ElectedEligible,
+    /// Nobody serves beyond a term limit.
+    TermLimit,
+    /// Whoever is barred from a term does not fill a vacancy in it.
+    BarredForTerm,
+    /// Suspensions and the bar after a removal begin and end as their rules say.
+    ExclusionTerms,
+    /// No proposal above a `request` limit is carried out.
+    RequestLimit,
+    /// No period commits more than its limit.
+    PeriodLimit,
+    /// No period commits more to one member than its limit.
+    MemberLimit,
+    /// A wallet is all that its holders can spend.
+    WalletLimit,
+    /// Instalments pay no more than was committed, and nothing to a suspended member.
+    Instalments,
+    /// Notice is given and taken back only when the exit terms allow it.
+    NoticeAllowed,
+    /// Nobody leaves or withdraws money against the exit terms.
+    ExitTerms,
+    /// No proposal stays open while a body that could decide it keeps meeting.
+    BusinessTakenUp,
+    /// A council's stage ends once it has its approvals, or all its members have spoken.
+    CouncilConcludes,
+    /// A metric that counts events equals their number.
+    MetricCounts,
+}
+
+/// A broken promise.
+#[derive(Clone, Debug)]
+pub struct Finding {
+    pub promise: Promise,
+    pub tick: u32,
+    pub detail: String,
+}
+
+/// The result of an audit.
+#[derive(Debug, Default)]
+pub struct Report {
+    pub n_applied: BTreeMap<Promise, u64>,
+    pub findings: Vec<Finding>,
+    /// The tick under audit.
+    pub tick: u32,
+}
+
+impl Report {
+    /// Notes that a promise applied, and whether it was kept.
+    pub fn check(&mut self, promise: Promise, is_kept: bool, detail: impl FnOnce() -> String) {
+        *self.n_applied.entry(promise).or_default() += 1;
+        if !is_kept {
+            self.findings.push(Finding { promise, tick: self.tick, detail: detail() });
+        }
+    }
+}

@@ -1,0 +1,65 @@
+//! What the auditor is shown of a run: events, plain facts about proposals, the published tallies and the counting metrics.
+
+use folkmoot::engine::Simulation;
+use folkmoot::event::Event;
+use folkmoot::metrics::{Columns, Record};
+use folkmoot::scenario::Scenario;
+use folkmoot::units::{PartyId, ProposalId, SourceId, VersionId};
+use folkmoot::world::{Closing, Subject, World};
+
+/// Plain facts about a proposal.
+#[derive(Clone, Copy, Debug)]
+pub struct Facts {
+    pub source: SourceId,
+    /// The version of the rules whose route it follows.
+    pub version: VersionId,
+    pub proposer: PartyId,
+    pub cost: u64,
+    pub subject: Option<Subject>,
+}
+
+/// One tick.
+#[derive(Clone, Debug, Default)]
+pub struct Day {
+    pub events: Vec<Event>,
+    /// Of the proposals that were submitted, entered a stage or were decided.
+    pub facts: Vec<(ProposalId, Facts)>,
+    /// One for each stage that ended, in order.
+    pub tallies: Vec<Closing>,
+}
+
+/// A whole run.
+#[derive(Clone, Debug)]
+pub struct Run {
+    pub days: Vec<Day>,
+    pub metrics: Vec<(String, f64)>,
+}
+
+impl Run {
+    pub fn of(scenario: &Scenario, replicate: u64) -> Run {
+        let columns = Columns::of(scenario);
+        let counted = || columns.all().filter(|column| super::counts::is_audited(scenario, &column.id));
+        let mut record = Record::for_final_values(scenario, counted().map(|column| &*column.id));
+        let (mut sim, mut days) = (Simulation::new(scenario, replicate).without_pivots(), Vec::new());
+        while sim.step() {
+            record.observe(sim.world(), sim.events());
+            let facts = sim.events().iter().filter_map(|event| facts_of(sim.world(), event)).collect();
+            days.push(Day { events: sim.events().to_vec(), facts, tallies: sim.world().closings().to_vec() });
+        }
+        let metrics = counted().filter_map(|column| Some((column.id.to_string(), column.value(&record)?))).collect();
+        Run { days, metrics }
+    }
+}
+
+fn facts_of(world: &World, event: &Event) -> Option<(ProposalId, Facts)> {
+    let (Event::Submitted(id) | Event::StageOpened(id, _) | Event::Decided(id, _)) = *event else { return None };
+    let (table, at) = (world.proposals(), id.idx());
+    let facts = Facts {
+        source: table.source()[at],
+        version: table.version()[at],
+        proposer: table.proposer()[at],
+        cost: table.cost()[at].0,
+        subject: table.subject()[at],
+    };
+    Some((id, facts))
+}
