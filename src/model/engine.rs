@@ -90,7 +90,7 @@ impl<'s> Simulation<'s> {
         self.run_if(self.world.features().inactivity, |sim| sim.world.review_activity());
         self.world.update_deadlocks();
         self.run_if(!self.world.scenario().changes.is_empty(), |sim| sim.world.review_day());
-        self.run_if(self.world.features().capture_by_control || !self.events().is_empty(), |sim| sim.world.detect_capture());
+        self.run_if(self.world.features().quiet_capture || !self.events().is_empty(), |sim| sim.world.detect_capture());
         self.assert_invariants();
         self.world.end_tick();
         true
@@ -134,6 +134,7 @@ impl<'s> Simulation<'s> {
         self.run_if(features.recurring_money || self.world.may_receive_pledges(), |sim| {
             sim.world.pay_in_due_tranches();
             sim.world.receive_due_income();
+            sim.world.collect_dues();
             sim.world.refill_budgets();
             sim.world.top_up_wallets();
         });

@@ -265,7 +265,7 @@ pub enum Event {
     Bypassed(ProposalId, StageId),
     /// It is an emergency.
     Urgent(ProposalId),
-    /// A member of a body became inactive: at its own request, or else by staying away.
+    /// A member of a body became inactive: at its own request, or else by staying away or owing dues.
     BecameInactive(PartyId, BodyId, bool),
     /// An inactive member of a body became active again.
     BecameActive(PartyId, BodyId),
@@ -289,4 +289,12 @@ pub enum Event {
     ElectionPostponed(BodyId, u32, u32),
     /// A party that was removed from a body may hold a seat in it again.
     BarEnded(PartyId, BodyId),
+    /// A member paid its dues on time.
+    DuesPaid(PartyId, Money),
+    /// A member missed a payment of dues, and now owes this much in all.
+    DuesMissed(PartyId, Money),
+    /// A member paid all the dues that it owed.
+    ArrearsPaid(PartyId, Money),
+    /// A party ceased to be an insider, because it left the office for which it was hired.
+    InsiderDropped(PartyId),
 }

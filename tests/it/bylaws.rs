@@ -289,7 +289,7 @@ fn ranking_and_nomination_transfer_the_votes_of_the_weakest_candidate() {
 #[test]
 fn a_bylaw_that_cannot_work_is_refused_with_a_reason() {
     for (edit, message) in [
-        (("bodies.members.inactive", "{}"), "expected `after`, `asks` or both"),
+        (("bodies.members.inactive", "{}"), "expected `after`, `asks` or `in_arrears`"),
         (("bodies.members.inactive.after", "'0 days'"), "inactive.after"),
         (("bodies.board.inactive.after", "'90 days'"), "which is elected or drawn"),
         (("bodies.board.among", "['chair']"), "declare `[bodies.chair]` above `[bodies.board]`"),

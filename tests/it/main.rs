@@ -50,6 +50,7 @@ mod groups;
 #[cfg(unix)]
 mod help_examples;
 mod history;
+mod income;
 mod laws;
 mod library;
 mod manual;

@@ -139,6 +139,8 @@ pub enum Purpose {
     Activity = 55,
     /// How much interest a proposal draws from all members. Subject: lineage.
     Salience = 56,
+    /// Whether a member stops paying dues, and when it pays up. Subject: tick and draw. Position: index in the group.
+    Arrears = 57,
 }
 
 /// The purposes that draw one number per axis, by axis.

@@ -129,10 +129,7 @@ pub(super) fn caveats(findings: &[Finding], scenario: &Scenario) -> String {
     let untested =
         "The adversary made no dishonest proposal in the measured period: these runs do not show whether one would be stopped.";
     let untested = (scenario.organisation.adversary.is_some() && is_idle).then_some(untested);
-    let is_early = scenario.groups.iter().any(|group| group.tranches.is_some_and(|tranches| tranches.count > 1))
-        && metric_mean(findings, "captured_by_drain").is_some_and(|share| share > 0.0);
-    let early = "Capture by drain is relative to the money paid in so far: early on, a small theft can exceed the threshold.";
-    let lines = [locked.as_deref(), undecided.as_deref(), unfunded.as_deref(), untested, is_early.then_some(early)];
+    let lines = [locked.as_deref(), undecided.as_deref(), unfunded.as_deref(), untested];
     lines.into_iter().flatten().map(|line| wrapped(line, "")).collect()
 }
 

@@ -108,7 +108,11 @@ fn unknown_term_error(name: &str) -> Failure {
     let examples = || key_examples::source_presets().filter(|preset| preset.tag("key").is_some());
     let keys = terms.iter().map(|term| term.name.as_str()).chain(KEY_ALIASES.map(|(word, _)| word));
     let keys = keys.chain(search::everyday_words());
-    let near = nearest_or_all(&word, &number_format::distinct(keys.chain(examples().map(|preset| preset.name))));
+    // Among so many words, one that merely ends alike is a rhyme and no slip.
+    let is_alike = |key: &&str| {
+        key.chars().next() == word.chars().next() || key.contains(&word) || strsim::damerau_levenshtein(key, &word) <= 1
+    };
+    let near = nearest_or_all(&word, &number_format::distinct(keys.chain(examples().map(|preset| preset.name)).filter(is_alike)));
     let texts = examples().map(|preset| (preset.name, preset.text.split("\n\n").next().unwrap_or_default()));
     let texts = texts.chain(terms.iter().map(|term| (term.name.as_str(), term.meaning.as_str())));
     let mentions = texts.filter(|(_, text)| word.len() > 2 && text.to_lowercase().contains(&word));

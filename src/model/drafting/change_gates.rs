@@ -119,7 +119,8 @@ fn no_effect(scenario: &Scenario, id: ChangeId) -> Option<Defect> {
     let change = &scenario.changes[id.idx()];
     let editable = |rules: &Scenario| {
         let (Scenario { kinds, bodies, cells, sources, .. }, it) = (rules, &rules.organisation);
-        format!("{:?}", (kinds, bodies, cells, sources, &it.exit, &it.sanctions, &it.audit, &it.treasury))
+        let dues = Vec::from_iter(rules.groups.iter().map(|group| group.dues));
+        format!("{:?}", (kinds, bodies, cells, sources, dues, &it.exit, &it.sanctions, &it.audit, &it.treasury))
     };
     let is_awaited = scenario.changes.iter().any(|other| other.after.contains(id));
     if is_awaited || !change.effects.is_empty() || version_pairs(scenario, id).any(|[old, new]| editable(old) != editable(new)) {

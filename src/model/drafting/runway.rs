@@ -6,7 +6,7 @@ use crate::scenario::outlook::DAYS_PER_MONTH;
 use crate::scenario::{Group, Scenario};
 use folkmoot_base::format;
 use folkmoot_base::rules::{Defect, Flaw};
-use folkmoot_base::units::{Tick, Ticks};
+use folkmoot_base::units::{GroupId, Tick, Ticks};
 
 /// Less is paid in than is asked for, or it is not there when it is needed.
 pub fn runway(scenario: &Scenario, trial: &Observations) -> Option<Defect> {
@@ -18,8 +18,8 @@ pub fn runway(scenario: &Scenario, trial: &Observations) -> Option<Defect> {
         true => format!("cells.{}.people", funder.name),
         false => format!("people.{}", funder.name),
     };
-    let lives_on_income = scenario.total_income().major() > paid(funder);
-    let pledge = if lives_on_income { "treasury.income.amount".to_owned() } else { format!("{table}.pledge") };
+    let lives_on_income = scenario.expected_revenue().major() > paid(funder);
+    let pledge = if lives_on_income { largest_revenue_path(scenario) } else { format!("{table}.pledge") };
     let reserve = scenario.binding_reserve().filter(|reserve| reserve.0 > 0);
     let mut dry: Vec<Tick> = trial.dry.iter().flatten().copied().collect();
     dry.sort_unstable();
@@ -76,4 +76,11 @@ pub fn runway(scenario: &Scenario, trial: &Observations) -> Option<Defect> {
         ),
     };
     Some(Defect::new(Flaw::ShortRunway, format!("{table}.{key}"), message, hint))
+}
+
+/// Returns the path of the amount that brings in most: the regular income, or a group's dues.
+fn largest_revenue_path(scenario: &Scenario) -> String {
+    let dues = scenario.groups.iter().enumerate().map(|(at, group)| (scenario.expected_dues(GroupId::at(at)), &group.name));
+    let largest = dues.max_by(|one, other| one.0.total_cmp(&other.0)).filter(|(sum, _)| *sum > scenario.total_income().major());
+    largest.map_or_else(|| "treasury.income.amount".to_owned(), |(_, group)| format!("people.{group}.dues.amount"))
 }

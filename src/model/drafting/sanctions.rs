@@ -109,7 +109,10 @@ fn short_suspension_defect(scenario: &Scenario, sanctions: &Sanctions, source: &
 
 /// Whether members of a group propose payments.
 fn spends(scenario: &Scenario, group: GroupId) -> bool {
-    let is_inside = scenario.organisation.adversary.as_ref().is_some_and(|adversary| adversary.insiders.0 == group);
+    let is_inside = scenario.organisation.adversary.as_ref().is_some_and(|adversary| match adversary.office {
+        Some(office) => scenario.bodies[office.body.idx()].groups.contains(&group),
+        None => adversary.insiders.0 == group,
+    });
     let mut honest = scenario.paying_sources().filter(|source| source.per_day > 0.0);
     is_inside || honest.any(|source| scenario.bodies[source.body.idx()].groups.contains(&group))
 }

@@ -122,7 +122,10 @@ fn unmet_quorum_defect(venue: &StageContext, sample: &StageSample, hurdles: &[Qu
         format!("enough members {does} in {met} of {n} pilot votes in `{}`: a probability {chance}", venue.stage().name);
     let mean = percent(had.iter().map(|had| had.value()).sum::<f64>() / n as f64);
     // What four votes in five reach, or else half of them.
-    let usual = lowered(if had[n / 5].num > 0 { had[n / 5] } else { had[n / 2] });
+    let usual = if had[n / 5].num > 0 { had[n / 5] } else { had[n / 2] };
+    let keys = if venue.stage().at_meeting { "`attendance` or `turnout`" } else { "`attention` or `turnout`" };
+    // A requirement of nothing is no requirement.
+    let lower = if usual.num > 0 { format!(", or write `{key} = {}`", lowered(usual)) } else { String::new() };
     let sequel = match venue.stage().on_lapse {
         Next::Escalate(id) if key == "quorum" => {
             format!(
@@ -135,7 +138,8 @@ fn unmet_quorum_defect(venue: &StageContext, sample: &StageSample, hurdles: &[Qu
         }
         Next::Accept | Next::Escalate(_) | Next::Continue | Next::Reject | Next::Revise { .. } => String::new(),
     };
-    let hint = format!("{sequel}write `{key} = {usual}`: on average {mean} of the votes {does}");
+    let hint =
+        format!("{sequel}give the members a higher {keys} if more would take part{lower}: on average {mean} of the votes {does}");
     let assumption = "; but `turnout` assumes that a second vote attracts no new voters: if it would, set `attention` instead";
     let hint = if repeats_vote_with_fixed_turnout(venue) { hint + assumption } else { hint };
     Some(Defect::new(Flaw::UnmetQuorum, venue.rule_path(key), message, hint))

@@ -44,8 +44,8 @@ pub const METRICS: &[Metric] = &[
         name: "captured by theft",
         unit: Unit::YesNo,
         better: Better::Down,
-        definition: "Whether more than the specified share of the money paid in was diverted; no value unless the scenario \
-                     sets this condition.",
+        definition: "Whether more than the specified share of the money paid in during the run was diverted; no value unless \
+                     the scenario sets this condition.",
         value: Value::OfRun(|r| capture_indicator(r, Some(Means::Drain))),
         ..METRIC_DEFAULTS
     },

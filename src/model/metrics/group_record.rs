@@ -5,7 +5,7 @@ use crate::event::Event;
 use crate::scenario::Scenario;
 use crate::world::World;
 use folkmoot_base::rules::route::{Ending, Step, advance};
-use folkmoot_base::units::{ProposalId, StageId, share_of};
+use folkmoot_base::units::{GroupId, ProposalId, StageId, share_of};
 
 /// One group in one run.
 #[derive(Clone, Copy, Debug, Default)]
@@ -85,10 +85,10 @@ impl Groups {
     /// Takes stock of members and funders; called at reporting dates.
     pub fn take_stock(&mut self, world: &World, counts: bool) {
         let parties = world.parties();
-        for (row, group) in self.rows.iter_mut().zip(&world.scenario().groups) {
+        for (at, (row, group)) in self.rows.iter_mut().zip(&world.scenario().groups).enumerate() {
             let members = parties.active()[group.parties()].iter().zip(&parties.satisfaction()[group.parties()]);
             let (sum, n) = members.filter(|(active, _)| **active).fold((0.0, 0.0), |(sum, n), (_, own)| (sum + own, n + 1.0));
-            (row.satisfaction, row.paid_in) = (share_of(sum, n), 0.0);
+            (row.satisfaction, row.paid_in) = (share_of(sum, n), world.dues_paid_by(GroupId::at(at)).major());
         }
         for (funder, _) in world.treasury().funders().iter().zip(world.dependency()) {
             self.rows[parties.group()[funder.party.idx()].idx()].paid_in += funder.paid_in.major();

@@ -26,7 +26,7 @@ pub const METRICS: &[Metric] = &[
         name: "money paid in",
         unit: Unit::Money,
         better: Better::Neither,
-        definition: "Money paid in so far by funders and as regular income.",
+        definition: "Money paid in so far by funders, and as regular income and dues.",
         value: Value::SoFar(|r| treasury_amount(r, Treasury::paid_in)),
         ..METRIC_DEFAULTS
     },

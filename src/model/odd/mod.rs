@@ -108,6 +108,7 @@ fn submodels_section(scenario: &Scenario, rules: &str) -> String {
         ("Rules of decision", &routes, true),
         ("Inactive members", include_str!("inactivity.md"), bodies.iter().any(|body| body.eligibility.inactive.is_some())),
         ("Money", include_str!("money.md"), true),
+        ("Dues", include_str!("dues.md"), scenario.has_dues()),
         ("Work", include_str!("work.md"), !scenario.cells.is_empty()),
         ("Drift", include_str!("drift.md"), true),
         ("Satisfaction and exit", include_str!("satisfaction.md"), true),

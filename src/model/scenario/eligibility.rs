@@ -80,4 +80,15 @@ pub struct Inactivity {
     /// Rate at which each inactive member asks to become active again. Absent: only attending a meeting does that.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub returns: Option<Rate>,
+    /// A member whose `dues` have been overdue for this long is inactive until they are paid up. Absent: arrears have no such
+    /// effect.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub in_arrears: Option<Length>,
+}
+
+impl Inactivity {
+    /// Returns whether members become inactive by staying away or by asking.
+    pub(crate) fn covers_absence(&self) -> bool {
+        self.after.is_some() || self.asks.is_some()
+    }
 }

@@ -10,6 +10,7 @@ mod calendar;
 mod changes;
 mod declared;
 mod diagnostics;
+mod dues;
 mod eligibility;
 mod estimates;
 mod file;
@@ -43,6 +44,7 @@ pub use calendar::{Dates, DayOfYear, PerCalendar};
 pub use catalogue::{CATALOGUE, PLACEHOLDERS, Term, inline};
 pub use changes::{Among, Bounds, Change, Conditions, Effect, Headcount, Movement, Pending, Recent, Survey};
 use diagnostics::{ambiguous_numbers, error_messages, key_examples, problem, syntax_hints};
+pub use dues::Dues;
 pub use eligibility::{Eligibility, Inactivity, Incompatibility, TermLimit};
 pub(crate) use estimates::{expected_merit, outlook};
 use estimates::{resource_demand, timing};
@@ -54,7 +56,8 @@ pub use meetings::{Convening, Meetings};
 pub(crate) use meetings::{Reconvening, Schedule, SpecialMeetings};
 pub use membership::{Lending, Membership};
 pub use organisation::{
-    Adversary, Budget, CaptureConditions, Feelings, Leverage, Organisation, Participation, Pays, Protest, Tranches, Vigilance,
+    Adversary, Budget, CaptureConditions, Feelings, InsiderOffice, Leverage, Organisation, Participation, Pays, Protest,
+    Tranches, Vigilance,
 };
 pub use outlook::Outlook;
 pub use parameter::Parameter;
@@ -412,5 +415,17 @@ impl Kind {
         let open = own.clone().filter(|body| self.admission.is_open_to(*body));
         open.min_by_key(|body| (!bodies[body.idx()].groups.contains(&group), bodies[body.idx()].elected.is_some()))
             .or_else(|| own.next())
+    }
+
+    /// The body through which the holders of an office ask for it: the office, unless only another body of theirs may.
+    #[doc(hidden)]
+    pub fn asked_through_office(&self, bodies: &[Body], office: BodyId) -> BodyId {
+        let groups = &bodies[office.idx()].groups_in_any_version;
+        let n_shared = |body: &BodyId| groups.iter().filter(|id| bodies[body.idx()].groups_in_any_version.contains(id)).count();
+        let others = self.admission.brought_by.iter().copied().filter(|body| body.idx() < bodies.len() && n_shared(body) > 0);
+        let is_sure =
+            |body: &BodyId| bodies[body.idx()].elected.is_none() || bodies[office.idx()].eligibility.among.contains(body);
+        let other = others.rev().max_by_key(|body| (is_sure(body), n_shared(body)));
+        other.filter(|_| !self.admission.is_open_to(office)).unwrap_or(office)
     }
 }

@@ -124,7 +124,7 @@ with_defaults! {
 /// Somebody who tries to capture the organisation.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Adversary {
-    /// Group with insiders, and how many it has.
+    /// Group with insiders, and how many it has; with an `office`, the first group that can hold it.
     pub insiders: (GroupId, u32),
     /// The stream that carries its proposals.
     pub source: SourceId,
@@ -136,6 +136,17 @@ pub struct Adversary {
     pub discovery: Length,
     /// Which members of their group the insiders are; `None` for by lot.
     pub pick: Option<Pick>,
+    /// The office whose holders the insiders are; `None` if they are named by their group.
+    pub office: Option<InsiderOffice>,
+}
+
+/// An office whose holders work for the adversary.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct InsiderOffice {
+    /// The body in which they hold their seats.
+    pub body: BodyId,
+    /// Whether the adversary turns from a former holder to the next.
+    pub successors: bool,
 }
 
 /// Who may protest, and what that holds back.
@@ -162,7 +173,8 @@ pub struct CaptureConditions {
     /// Captured when the adversary is decisive in a majority of the decisions in a period of this length. Absent: never.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub by_control: Option<Length>,
-    /// Captured when, on any day, more than this share of the money paid in so far has been diverted, 0 to 1. Absent: never.
+    /// Captured when more than this share of the run's money has been diverted, 0 to 1. That money is what has been paid in, and the
+    /// income, dues and tranches that are still due before the run ends. Absent: never.
     #[serde(default, deserialize_with = "Threshold::read_exceeded", skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<Threshold>")]
     pub drained_above: Option<Ratio>,

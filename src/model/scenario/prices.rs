@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Price {
-    /// Share of all pledged money and income, up to 1; if nothing is pledged, share of the total that honest proposals request
+    /// Share of all pledges, income and dues, up to 1; if nothing is pledged, share of the total that honest proposals request
     /// in a run.
     Share(Ratio),
     /// A fixed amount in currency units.

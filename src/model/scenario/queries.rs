@@ -25,6 +25,17 @@ impl Scenario {
         if is_team { format!("{} team", self.called(name)) } else { self.called(name) }
     }
 
+    /// Returns what people call those among whom the insiders are found, and how many they are; `None` where nobody attacks.
+    #[doc(hidden)]
+    pub fn insider_pool(&self) -> Option<(String, u32)> {
+        let adversary = self.organisation.adversary.as_ref()?;
+        let (group, seats) = adversary.insiders;
+        Some(match adversary.office.map(|office| &self.bodies[office.body.idx()]) {
+            Some(body) => (self.called(&body.name), body.seats(&self.groups).max(seats)),
+            None => (self.people(group.idx()), self.groups[group.idx()].count),
+        })
+    }
+
     /// Returns whether the question is about a rule, and an attack that is no part of that rule colours the answer.
     #[doc(hidden)]
     pub fn studies_rule_under_attack(&self) -> bool {

@@ -77,7 +77,7 @@ impl Scenario {
             let listed = group.members.iter().take(group.count as usize).map(|member| member.pledge.unwrap_or(mean).max(0.0));
             (group.count as usize - listed.len()) as f64 * mean.max(0.0) + listed.sum::<f64>()
         });
-        let money = pledged.sum::<f64>() + self.total_income().major();
+        let money = pledged.sum::<f64>() + self.expected_revenue().major();
         if money > 0.0 { money } else { self.requested_money() }
     }
 

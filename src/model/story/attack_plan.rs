@@ -9,14 +9,18 @@ use folkmoot_base::units::ChangeId;
 /// Who the insiders are, and what each move does; `None` where nobody attacks.
 pub fn plan_in_words(scenario: &Scenario) -> Option<(String, Vec<String>)> {
     let adversary = scenario.organisation.adversary.as_ref()?;
-    let (group, seats) = adversary.insiders;
-    let people = scenario.people(group.idx());
-    let who = match scenario.groups[group.idx()].count {
+    let ((people, size), seats) = (scenario.insider_pool()?, adversary.insiders.1);
+    let who = match size {
         _ if seats == 0 => format!("newcomers to the {people}"),
         1 => format!("the {people}"),
         2 if seats == 2 => format!("both of the {people}"),
         all if all == seats => format!("all {} of the {people}", count(all)),
         _ => format!("{} of the {people}", count(seats)),
+    };
+    let who = match adversary.office {
+        Some(office) if seats > 0 && office.successors => format!("{who} of the day"),
+        Some(_) if seats > 0 => format!("{who} first in office"),
+        _ => who,
     };
     let recruits = adversary.plan.iter().any(|step| matches!(step, Move::Recruit(recruit) if recruit.if_left.is_none()));
     let with = if recruits { " with accomplices" } else { "" };
@@ -35,13 +39,17 @@ pub fn plan_in_words(scenario: &Scenario) -> Option<(String, Vec<String>)> {
 /// Says who the insiders are and how they are chosen: `one of the staff, drawn by lot in each run`; `None` where nobody attacks.
 pub fn describe_insiders(scenario: &Scenario) -> Option<String> {
     let adversary = scenario.organisation.adversary.as_ref()?;
-    let (group, seats) = adversary.insiders;
+    let ((_, size), seats) = (scenario.insider_pool()?, adversary.insiders.1);
     let choice = match adversary.pick {
-        _ if seats == 0 || seats >= scenario.groups[group.idx()].count => "",
+        _ if seats == 0 || seats >= size => "",
         None => ", drawn by lot in each run",
         Some(Pick::Cheapest) => ", picked for having the least to lose",
         Some(Pick::Richest) => ", picked for the largest pledges and holdings",
         Some(Pick::First) => ", picked in seat order",
     };
-    Some(plan_in_words(scenario)?.0 + choice)
+    let succession = adversary.office.map_or("", |office| match office.successors {
+        true => "; when the office changes hands, the former holder stops taking part and the adversary buys the successor",
+        false => "; when the office changes hands, the first holder remains an insider and the successor is honest",
+    });
+    Some(plan_in_words(scenario)?.0 + choice + succession)
 }

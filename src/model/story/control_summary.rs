@@ -1,11 +1,14 @@
 //! Summarises the controls on money and on those who handle it, one short sentence for each.
 
-use super::words::{counted, length, list};
+use super::words::{counted, joined, length, list};
 use crate::scenario::{Dismissal, Limit, Sanctions, Scenario, Source, Trigger};
 use folkmoot_base::format;
 use folkmoot_base::text::{capital, part};
 use folkmoot_base::units::Money;
 use folkmoot_base::written::Length;
+
+/// More offices than this are counted instead of named.
+const MAX_NAMED_OFFICES: usize = 2;
 
 /// Returns the sentences on limits, instalments, audits, removal and sanctions that bear on the proposals of a source.
 pub(super) fn controls(scenario: &Scenario, source: &Source) -> Vec<String> {
@@ -23,8 +26,14 @@ pub(super) fn controls(scenario: &Scenario, source: &Source) -> Vec<String> {
             let top_up = wallet.every.map_or_else(String::new, |every| format!(", topped up every {}", time(every)));
             format!("the {name} can spend only a wallet of {}{top_up}", money(wallet.amount))
         }));
-        said.extend(body.removal.map(|_| format!("a thief can be voted off the {name}")));
     }
+    let removable = scenario.bodies.iter().filter(|body| body.removal.is_some());
+    let removable = Vec::from_iter(removable.map(|body| format!("the {}", scenario.called(&body.name))));
+    said.extend(match removable.len() {
+        0 => None,
+        1..=MAX_NAMED_OFFICES => Some(format!("a thief can be voted off {}", joined(&removable, "or"))),
+        n => Some(format!("a thief can be voted out of any of {}", counted(u32::try_from(n).unwrap_or(u32::MAX), "office"))),
+    });
     let reserve = organisation.treasury.reserve.filter(|_| !kind.uses_reserve);
     said.extend(reserve.map(|reserve| format!("a reserve of {} must remain", money(reserve))));
     said.extend(kind.instalments.filter(|terms| terms.count > 1).map(|terms| {

@@ -99,7 +99,10 @@ fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static st
         }
         Event::Joined(party) => vec![("group", json!(names.group(world.parties().group()[party.idx()])))],
         Event::Transferred(_, to) => vec![("becomes", json!(names.party(to)))],
-        Event::BecameInactive(_, body, asked) => vec![("body", json!(names.body(body))), ("asked", json!(asked))],
+        Event::BecameInactive(party, body, asked) => {
+            let in_arrears = world.is_overdue(party, body).then(|| ("in_arrears", json!(true)));
+            [("body", json!(names.body(body))), ("asked", json!(asked))].into_iter().chain(in_arrears).collect()
+        }
         Event::BecameActive(_, body) | Event::Disqualified(_, body) | Event::BarEnded(_, body) | Event::StoodIn(_, body) => {
             vec![("body", json!(names.body(body)))]
         }
@@ -154,6 +157,9 @@ fn only_amount(event: &Event) -> Option<Money> {
         | Event::Released(_, amount)
         | Event::Cancelled(_, amount)
         | Event::Recruited(_, amount)
+        | Event::DuesPaid(_, amount)
+        | Event::DuesMissed(_, amount)
+        | Event::ArrearsPaid(_, amount)
         | Event::Bribed(_, _, amount)
         | Event::Staked(_, _, amount)
         | Event::PaidBack(_, _, amount) => Some(amount),

@@ -90,6 +90,7 @@ fn differ_only_in_member(a: &Event, b: &Event) -> bool {
         (Event::Elected(_, a), Event::Elected(_, b)) => a == b,
         (Event::BecameInactive(_, a, one), Event::BecameInactive(_, b, other)) => (a, one) == (b, other),
         (Event::BecameActive(_, a), Event::BecameActive(_, b)) => a == b,
+        (Event::DuesPaid(_, a), Event::DuesPaid(_, b)) | (Event::DuesMissed(_, a), Event::DuesMissed(_, b)) => a == b,
         (Event::Warned(_, a), Event::Warned(_, b)) | (Event::Rallied(_, a), Event::Rallied(_, b)) => a == b,
         (Event::Voted(_, a, one), Event::Voted(_, b, other)) => (a, one) == (b, other),
         (Event::Marked(_, a, one), Event::Marked(_, b, other)) => (a, one) == (b, other),
@@ -140,6 +141,10 @@ fn member_and_proposal(event: &Event) -> (Option<PartyId>, Option<ProposalId>) {
         | Event::Chose(party)
         | Event::Recruited(party, _)
         | Event::Confessed(party)
+        | Event::InsiderDropped(party)
+        | Event::DuesPaid(party, _)
+        | Event::DuesMissed(party, _)
+        | Event::ArrearsPaid(party, _)
         | Event::Joined(party)
         | Event::Transferred(party, _)
         | Event::Suspended(party)

@@ -36,6 +36,7 @@ impl Scene<'_> {
         let who = few(&self.names.parties(&moment.parties), "member");
         // A verb in the present tense has an `s` for one and none for many.
         let (s, are) = if moment.parties.len() == 1 { ("s", "is") } else { ("", "are") };
+        let each = if moment.parties.len() == 1 { "" } else { " each" };
         let money = |amount| self.names.fmt_money(amount);
         let day = |tick| format!("day {}", words::day(self.names.scenario.clock, Tick(tick)));
         match moment.event {
@@ -73,6 +74,10 @@ impl Scene<'_> {
             Event::GaveNotice(_, reason) => format!("{who} give{s} notice: {}", words::reason(reason)),
             Event::TookBack(_) => format!("{who} withdraw{s} the notice"),
             Event::Left(party, reason, amount) => self.describe_departure(moment, party, reason, amount),
+            Event::DuesPaid(_, amount) => format!("{who} pay{s} dues of {}{each}", money(amount)),
+            Event::DuesMissed(_, owed) => format!("{who} fail{s} to pay dues, and {are} {} in arrears{each}", money(owed)),
+            Event::ArrearsPaid(_, amount) => format!("{who} pay{s} up arrears of {}", money(amount)),
+            Event::InsiderDropped(_) => format!("{who} no longer work{s} for the adversary, having left office"),
             Event::Skipped(_) => format!("{who} withhold{s} a payment that is due"),
             Event::Chose(_) => format!("{who} fill{s} in a ballot"),
             Event::Bought(amount) => format!("the adversary buys votes for {}", money(amount)),
@@ -113,7 +118,12 @@ impl Scene<'_> {
             Event::Urgent(_) => "it is an emergency".to_owned(),
             Event::BecameInactive(_, body, true) => format!("{who} ask{s} to be inactive in {}", self.names.body(body)),
             Event::BecameInactive(_, body, false) => {
-                format!("{who} {are} now inactive in {}, for absence", self.names.body(body))
+                let cause = match moment.parties.iter().filter(|party| self.world.is_overdue(**party, body)).count() {
+                    0 => "absence",
+                    n if n == moment.parties.len() => "arrears of dues",
+                    _ => "absence or arrears of dues",
+                };
+                format!("{who} {are} now inactive in {}, for {cause}", self.names.body(body))
             }
             Event::BecameActive(_, body) => format!("{who} {are} active again in {}", self.names.body(body)),
             Event::Disqualified(_, body) => {

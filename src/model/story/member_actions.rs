@@ -116,6 +116,11 @@ pub fn lines(scene: &Scene, party: PartyId, events: &[Event]) -> Vec<String> {
             Event::Left(_, Reason::Dismissed, _) => {}
             Event::Left(_, reason, amount) => said.push(format!("leaves with {}: {}", money(amount), words::reason(reason))),
             Event::Skipped(_) => said.push("withholds a payment that is due".to_owned()),
+            Event::DuesPaid(_, amount) => said.push(format!("pays dues of {}", money(amount))),
+            Event::DuesMissed(_, owed) => said.push(format!("fails to pay dues, and is {} in arrears", money(owed))),
+            Event::ArrearsPaid(_, amount) => said.push(format!("pays up arrears of {}", money(amount))),
+            Event::BecameInactive(_, body, _) => said.push(format!("becomes inactive in {}", scene.names.body(body))),
+            Event::BecameActive(_, body) => said.push(format!("is active again in {}", scene.names.body(body))),
             Event::Drawn(..) => said.push(format!("is drawn for {about}")),
             Event::Rallied(..) => said.push(format!("turns out because {about} is short of its quorum")),
             Event::Warned(..) => said.push(format!("warns others that money from {about} would be diverted")),

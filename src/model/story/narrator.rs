@@ -201,6 +201,7 @@ fn min_detail_level(moment: &Moment) -> DetailLevel {
         | Event::AdversaryDecisive(_)
         | Event::TookPart(..)
         | Event::CouldTurn(..)
+        | Event::DuesPaid(..)
         | Event::Chose(_) => DetailLevel::Everything,
         Event::StageOpened(..)
         | Event::Read(..)

@@ -36,7 +36,7 @@ impl<'s> World<'s> {
             now, n_party_proposal_days, parties, proposals, states, routes, finished_reads, events, ideal_points, seats, elected_seats,
             delegates, drawn_panel, reading_queue, agendas,
             arrivals, open_proposals, stage_queues, objections, review_shortlist, rounds, incumbents, participation,
-            pivot_buffers, treasury, stakes, teams, random_walks,
+            pivot_buffers, treasury, dues, stakes, teams, random_walks,
             funder_influence, sentiment, concerns, exits, capture_monitor, adversary, admission_queue, deadlocks, commitments,
             instalments, cases, removals, activity, acting_deputies, roster, changes, chronicle, forecast
         })
@@ -48,7 +48,7 @@ impl<'s> World<'s> {
         *self = World {
             rounds: take(&mut self.rounds).map(Rounds::restarted).or_else(|| Rounds::of(self.root)),
             ..emptied!(self as World:
-                parties, proposals, finished_reads, events, arrivals, objections, funder_influence, concerns, exits,
+                parties, proposals, finished_reads, events, arrivals, objections, funder_influence, concerns, exits, dues,
                 capture_monitor, adversary, admission_queue, deadlocks, commitments, instalments, cases, removals, activity, acting_deputies, roster, changes, chronicle;
                 states, routes, ideal_points, seats, elected_seats, delegates, drawn_panel, reading_queue, agendas, open_proposals,
                 stage_queues, review_shortlist, incumbents, participation,
@@ -75,6 +75,7 @@ impl<'s> World<'s> {
         }
         self.random_walks.restart(scenario, &self.rng);
         self.init_treasury();
+        self.init_dues();
         self.agendas.restart(scenario.bodies.len());
         self.participation.restart(self.seats.n_rows());
         self.stage_queues.restart(self.seats.n_rows());
@@ -102,11 +103,14 @@ impl<'s> World<'s> {
     fn init_treasury(&mut self) {
         let scenario = self.scenario;
         self.treasury.restart(scenario.organisation.exit.charged, scenario.cells.len());
+        if self.features.dues || scenario.organisation.treasury.income.is_some() {
+            self.treasury.expect_money();
+        }
         for (p, pledge) in self.parties.pledge.iter().enumerate().filter(|(_, pledge)| pledge.0 > 0) {
             if self.parties.active[p] {
                 self.treasury.add_funder(PartyId::at(p), *pledge, scenario.groups[self.parties.group[p].idx()].earmark);
             } else {
-                self.treasury.expect_funders();
+                self.treasury.expect_money();
             }
         }
     }

@@ -6,8 +6,9 @@ use crate::scenario::{Body, BodyKind, Group, Meetings, Scenario};
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Features {
     pub elections: bool,
-    /// Tranches, income, budgets or wallets.
+    /// Tranches, income, dues, budgets or wallets.
     pub recurring_money: bool,
+    pub dues: bool,
     /// Spending limits with a total per period.
     pub period_limits: bool,
     /// Complaints against holders of an office.
@@ -18,8 +19,8 @@ pub(crate) struct Features {
     pub rally: bool,
     /// Members who become inactive.
     pub inactivity: bool,
-    /// Capture by control, which can come about on a day without events.
-    pub capture_by_control: bool,
+    /// Whether capture can come about on a day without events: by control, or as waived dues fail to come in.
+    pub quiet_capture: bool,
     pub tranches: bool,
     /// Whether leaders lean towards funders.
     pub deference: bool,
@@ -33,9 +34,11 @@ impl Features {
         let has_budgets = in_rules(&|rules| rules.cells.iter().any(|cell| cell.budget.is_some()));
         let has_income = in_rules(&|rules| rules.organisation.treasury.income.is_some());
         let tranches = in_group(&|group| group.tranches.is_some());
+        let dues = scenario.has_dues();
         Features {
             elections: in_body(&|body| body.elected.is_some()),
-            recurring_money: tranches || has_income || has_budgets || in_body(&|body| body.wallet.is_some()),
+            recurring_money: tranches || has_income || dues || has_budgets || in_body(&|body| body.wallet.is_some()),
+            dues,
             period_limits: in_rules(&|rules| rules.limits().any(|limit| limit.period().is_some())),
             complaints: in_body(&|body| body.complaints.is_some()),
             special_meetings: in_body(&|body| body.meets.iter().any(|Meetings { convening, .. }| convening.special.is_some())),
@@ -43,7 +46,7 @@ impl Features {
             given_turnout: in_group(&|group| group.turnout.is_some()),
             rally: scenario.organisation.participation.rally.0 > 1.0,
             inactivity: in_body(&|body| body.eligibility.inactive.is_some()),
-            capture_by_control: in_rules(&|rules| rules.organisation.captured.by_control.is_some()),
+            quiet_capture: dues || in_rules(&|rules| rules.organisation.captured.by_control.is_some()),
             tranches,
             deference: in_rules(&leans_towards_funders),
         }

@@ -107,6 +107,7 @@ pub struct World<'s> {
     // Money, work, and where they lead.
     treasury: money::treasury::Treasury,
     commitments: money::commitments::Commitments,
+    dues: money::dues::DuesAccounts,
     instalments: money::instalments::DueInstalments,
     stakes: money::stakes::Stakes,
     teams: Vec<work::cells::Team>,

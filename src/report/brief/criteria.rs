@@ -23,7 +23,9 @@ pub fn is_shown(context: &Context, row: Row) -> bool {
     let reaches = |row: Row, least: f64| context.sets().any(|set| trials.typical(set, row).is_some_and(|value| value >= least));
     let differs = || context.sets().any(|one| context.sets().any(|other| one != other && trials.is_behind(row, [one, other])));
     match row {
-        Row::Power | Row::Shortfall | Row::Value | Row::Left | Row::Wait | Row::Long => true,
+        Row::Power | Row::Value | Row::Wait | Row::Long => true,
+        // Without funders, nobody is counted among those who leave.
+        Row::Shortfall | Row::Left => reaches(Row::Left, 0.0),
         Row::Autonomy => reaches(row, 0.0),
         Row::Blockers | Row::Dependence | Row::Quorum => trials.is_for_pages(row),
         Row::Taken => differs() || context.has_attack() && reaches(row, 0.0),

@@ -14,7 +14,9 @@ use folkmoot_base::format;
 /// Returns the facts common to all rule sets, whether all face the same attack, and a description of each rule set.
 pub fn describe_rule_sets(context: &Context, changes: &[String]) -> (String, bool, Vec<Set>) {
     let Context { scenarios, names, .. } = *context;
-    let facts = |scenario: &Scenario| [describe_funders(scenario), describe_attack(scenario)];
+    let facts = |scenario: &Scenario| {
+        [format!("{} {}", describe_funders(scenario), describe_revenue(scenario)).trim().to_owned(), describe_attack(scenario)]
+    };
     let facts: Vec<[String; 2]> = scenarios.iter().map(facts).collect();
     let is_common = |fact: usize| facts.iter().all(|texts| texts[fact] == facts[0][fact]);
     let sentences = |set: usize, common: bool| {
@@ -97,12 +99,24 @@ fn describe_funders(scenario: &Scenario) -> String {
     format!("{} {} {}.", capital(&who), if n == 1 { "promises" } else { "promise" }, money(&scenario.currency, total, 0.0))
 }
 
+/// Says how much regular income and dues bring in; empty if nothing.
+fn describe_revenue(scenario: &Scenario) -> String {
+    let (all, income) = (scenario.expected_revenue(), scenario.total_income());
+    let source = match (income.0 > 0, all > income) {
+        (false, false) => return String::new(),
+        (true, false) => "Regular income brings",
+        (false, true) => "Dues bring",
+        (true, true) => "Dues and other income bring",
+    };
+    format!("{source} {} in all.", money(&scenario.currency, all.major(), 0.0))
+}
+
 /// States the attack as the assumption of a test, or that there is none.
 fn describe_attack(scenario: &Scenario) -> String {
     let Some(adversary) = &scenario.organisation.adversary else { return "We assume that nobody is dishonest.".to_owned() };
-    let (group, seats) = adversary.insiders;
-    let name = scenario.people(group.idx());
-    let who = match (seats, scenario.groups[group.idx()].count) {
+    let ((name, size), seats) = (scenario.insider_pool().unwrap_or_default(), adversary.insiders.1);
+    let name = if adversary.office.is_some_and(|office| office.successors) { name + " of the day" } else { name };
+    let who = match (seats, size) {
         (0, _) => "dishonest outsiders join".to_owned(),
         (1, 1) => format!("the {name} is dishonest"),
         (1, _) => format!("one of the {name} is dishonest"),

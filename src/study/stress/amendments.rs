@@ -149,6 +149,7 @@ fn decision_kind_changes(scenario: &Scenario, kind: &Kind) -> Vec<Amendment> {
 pub(super) fn is_held_by(scenario: &Scenario, body: &Body, ring: &InsidersFile) -> bool {
     let members = body.members(&scenario.groups);
     body.groups.iter().any(|group| scenario.groups[group.idx()].name == ring.group) && ring.seats >= members
+        || ring.office.as_ref() == Some(&body.name) && ring.seats >= body.seats(&scenario.groups)
         || members == 0 && scenario.evolves()
 }
 
@@ -283,7 +284,8 @@ mod tests {
             let stage = format!("[{{ council = {{ body = 'core', approvals = {approvals} }}, at = 'any_day' }}]");
             let edits = [("decisions.allocation.route".to_owned(), stage)];
             let (scenario, _) = Scenario::load_with("../../scenarios/partnership.toml", &edits).unwrap();
-            let drafts = all(&scenario, &InsidersFile { group: "core".to_owned(), seats: 1, pick: None }, Vec::new());
+            let drafts =
+                all(&scenario, &InsidersFile { group: "core".to_owned(), seats: 1, ..InsidersFile::default() }, Vec::new());
             drafts.iter().flat_map(|(draft, _)| &draft.edits).any(|(path, _)| path == "decisions.allocation.route.council.recuse")
         };
         assert_eq!([3, 4].map(recuses), [true, false], "of four seats");

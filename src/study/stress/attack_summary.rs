@@ -96,7 +96,7 @@ impl Attack {
     /// Whether the same group has the same idea in both. The attack of one member is no variant of that of several.
     pub(super) fn is_variant_of(&self, other: &Attack) -> bool {
         let [people, other_people] =
-            [self, other].map(|Attack { adversary: plan, .. }| (&plan.insiders.group, &plan.kind, is_alone(plan)));
+            [self, other].map(|Attack { adversary: plan, .. }| (plan.insiders.origin(), &plan.kind, is_alone(plan)));
         let [idea, other_idea] = [self, other].map(|attack| Idea::of(&attack.adversary, attack.way));
         people == other_people && (idea.recruits_like(&other_idea) || idea.hole() == other_idea.hole())
     }

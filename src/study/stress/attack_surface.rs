@@ -5,20 +5,22 @@ use super::evolution::Opening;
 use super::plan_parameters::two_digits_down;
 use super::{Goal, Plan, Terms, two_digits};
 use folkmoot_base::rules::Asks;
-use folkmoot_base::rules::route::{Judge, Stage};
+use folkmoot_base::rules::route::{Decider, Judge, Stage};
 use folkmoot_base::rules::weight::{Basis, Measure};
 use folkmoot_base::units::{BodyId, GroupId, Money, PartyId, Ratio, Weight};
 use folkmoot_base::written::Length;
 use folkmoot_model::attack::{
     Chamber, Move, Pick, Role, Target, pace::Pace, quit::Quit, recruit::Recruit, self_deal::SelfDeal, take_turns::TakeTurns,
 };
-use folkmoot_model::scenario::{Kind, Scenario};
+use folkmoot_model::scenario::{Body, Kind, Scenario};
 use folkmoot_model::world::{Ledger, World};
 
-/// One group at one kind of decision.
+/// One group or office at one kind of decision.
 #[derive(Clone)]
 pub struct AttackSurface {
+    /// Empty where the insiders are named by their office.
     pub group: String,
+    pub office: Option<String>,
     pub members: u32,
     /// Which members the insiders are; `None` where any will do.
     pub pick: Option<Pick>,
@@ -57,7 +59,7 @@ pub struct SoleAuthority {
 
 impl AttackSurface {
     pub fn is_of(&self, plan: &Plan) -> bool {
-        self.group == plan.insiders.group && self.kind == plan.kind
+        (self.group.as_str(), self.office.as_deref()) == plan.insiders.origin() && self.kind == plan.kind
     }
 
     /// Returns every move that a plan can be given.
@@ -91,6 +93,35 @@ impl AttackSurface {
         insider_picks(world, kind, &target, group).into_iter().map(with_pick).collect()
     }
 
+    /// Returns one surface for each elected body whose members decide on this kind, or have a right or a wallet to propose it with.
+    pub fn of_offices(world: &World, terms: &Terms, kind: &Kind) -> Vec<AttackSurface> {
+        let scenario = world.scenario();
+        let surface = |(at, body): (usize, &Body)| {
+            let (id, members) = (BodyId::at(at), body.seats(&scenario.groups));
+            let decides = |stage: &&Stage| stage.decider == Decider::Body(id) && stage.mechanism.asks() != Asks::Nothing;
+            let stage = kind.route.iter().find(decides);
+            let matters = stage.is_some() || kind.admission.brought_by.contains(&id) || body.wallet.is_some();
+            let group = body.groups.first().filter(|_| matters && body.elected.is_some() && members > 0)?;
+            let own = kind.asked_through_office(&scenario.bodies, id);
+            let target = build_target(scenario, world.ledger(), kind, own);
+            let mut surface = AttackSurface::of(scenario, terms, &target, kind, (group.idx(), own));
+            let is_of_use = |step: &Move| !matches!(step, Move::Recruit(recruit) if recruit.body == body.name);
+            let lists = [&mut surface.sketches, &mut surface.recruits, &mut surface.reserves];
+            lists.into_iter().chain(&mut surface.coalitions).for_each(|moves| moves.retain(is_of_use));
+            let may_steal = kind.moves_money && terms.goal.is_theft() && kind.admission.is_open_to(own);
+            Some(AttackSurface {
+                group: String::new(),
+                office: Some(body.name.clone()),
+                members,
+                pick: stage.filter(|stage| stage.mechanism.is_alone()).map(|_| Pick::First),
+                sole_authority: sole_authority(&target, kind, own, &|signers| signers == id).filter(|_| may_steal),
+                bodies: vec![body.name.clone()],
+                ..surface
+            })
+        };
+        scenario.bodies.iter().enumerate().filter_map(surface).collect()
+    }
+
     fn of(scenario: &Scenario, terms: &Terms, target: &Target, kind: &Kind, (group, own): (usize, BodyId)) -> AttackSurface {
         let steals = kind.moves_money && terms.goal.is_theft();
         let is_possible = |step: &Move| {
@@ -122,15 +153,16 @@ impl AttackSurface {
         }
         let below = Some(Money(target.request.0.saturating_mul(2))).filter(|_| terms.goal == Goal::Money);
         let quit = Quit { below, taken: None, requests: below.is_none().then_some(10) };
+        let is_seated = |body: BodyId| scenario.bodies[body.idx()].groups.contains(&GroupId::at(group));
         let few = |chamber| (1..=6).map(move |seats| Recruit::of(chamber, seats)).take(chamber.seats as usize);
         AttackSurface {
             group: scenario.groups[group].name.clone(),
+            office: None,
             members: scenario.groups[group].count,
             pick: None,
             kind: kind.name.clone(),
             ceilings: target.ceilings.clone(),
-            sole_authority: sole_authority(scenario, target, kind, (group, own))
-                .filter(|_| steals && kind.admission.is_open_to(own)),
+            sole_authority: sole_authority(target, kind, own, &is_seated).filter(|_| steals && kind.admission.is_open_to(own)),
             bodies: scenario
                 .bodies
                 .iter()
@@ -166,11 +198,9 @@ fn insider_picks(world: &World, kind: &Kind, target: &Target, group: usize) -> V
     if picks.is_empty() { vec![None] } else { picks }
 }
 
-fn sole_authority(scenario: &Scenario, target: &Target, kind: &Kind, (group, own): (usize, BodyId)) -> Option<SoleAuthority> {
-    let is_signed = |stage: &Stage| {
-        let body = stage.decider.body(own);
-        stage.mechanism.is_alone() && body.is_some_and(|body| scenario.bodies[body.idx()].groups.contains(&GroupId::at(group)))
-    };
+/// * `is_seated`: whether the insider can hold a seat in a body.
+fn sole_authority(target: &Target, kind: &Kind, own: BodyId, is_seated: &dyn Fn(BodyId) -> bool) -> Option<SoleAuthority> {
+    let is_signed = |stage: &Stage| stage.mechanism.is_alone() && stage.decider.body(own).is_some_and(is_seated);
     target.limits.iter().map(|(limit, _)| *limit).chain([target.funds]).rev().find_map(|cost| {
         let is_met = |stage: &&Stage| stage.guard.holds(cost) && !stage.guard.only_escalated;
         let mut way = kind.route.iter().filter(is_met).filter(|stage| stage.mechanism.asks() != Asks::Nothing);
@@ -189,14 +219,14 @@ fn spending_ceilings(scenario: &Scenario, kind: &Kind, own: BodyId, funds: Money
     all.map(|sum| Money(two_digits_down(sum.0))).collect::<std::collections::BTreeSet<_>>().into_iter().collect()
 }
 
-/// Where income accumulates, a thief who waits finds more than a reserve holds back.
+/// Where income or dues accumulate, a thief who waits finds more than a reserve holds back.
 fn late_thefts(scenario: &Scenario, target: &Target) -> impl Iterator<Item = Move> {
     let from = Length::days(two_digits(0.8 * target.horizon.in_days()));
     let theft = move |(share, days)| {
         let (share_of_pool, every) = (Some(Ratio::percent(share)), Length::days(days));
         Move::SelfDeal(SelfDeal { share_of_pool, sum: None, diverted: Ratio::percent(100), every, from })
     };
-    scenario.organisation.treasury.income.map(|_| [(95, 1), (25, 7)]).into_iter().flatten().map(theft)
+    (scenario.expected_revenue() > Money(0)).then_some([(95, 1), (25, 7)]).into_iter().flatten().map(theft)
 }
 
 fn reserve_moves(target: &Target) -> impl Iterator<Item = Move> {

@@ -186,7 +186,7 @@ fn reserves(scenario: &Scenario) -> Vec<Amendment> {
     let Some(demand) = Demand::of_spending(scenario) else { return Vec::new() };
     let funds = Simulation::new(scenario, 0).world().ledger().funds.0;
     let surplus = funds.saturating_sub(demand.within(scenario.clock.days(scenario.horizon), 1.0).0);
-    let most = funds.saturating_sub(scenario.total_income().0) / 2;
+    let most = funds.saturating_sub(scenario.expected_revenue().0) / 2;
     let amounts = [demand.within(180.0, 0.0).0, surplus].map(|amount| Money(two_digits_down(amount.min(most))));
     let reserve = |amount: Money| {
         let words = format!("a reserve of {} may not be spent", format::money(&scenario.currency, amount));

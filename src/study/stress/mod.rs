@@ -75,8 +75,8 @@ impl Terms {
     /// When money is the goal and there is none, or no move that is allowed goes for it.
     pub fn check(&self, scenario: &Scenario) -> Result<(), Error> {
         if self.goal == Goal::Money && !Simulation::new(scenario, 0).world().treasury().is_limited() {
-            let hint = "give a group a `pledge`, or choose another goal: `harm`, `control` or `standstill`";
-            return Err(refusal(scenario.name.as_ref(), "no pledges", "money that could be stolen", hint));
+            let hint = "give a group a `pledge` or `dues`, add `treasury.income`, or choose another goal: `harm`, `control` or `standstill`";
+            return Err(refusal(scenario.name.as_ref(), "no pledges, dues or income", "money that could be stolen", hint));
         }
         if !self.moves.is_empty() && plan_space::Space::of(scenario, self).moves().next().is_none() {
             let hint = "add `self_deal` for money or harm, `obstruct` for control or a standstill";

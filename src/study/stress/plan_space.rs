@@ -31,7 +31,7 @@ pub struct Space {
 }
 
 impl Space {
-    /// Every group at every kind of decision; kinds with the same rules are one.
+    /// Every group and office at every kind of decision; kinds with the same rules are one.
     pub fn of(scenario: &Scenario, terms: &Terms) -> Space {
         let sim = Simulation::new(scenario, 0);
         let (world, ledger) = (sim.world(), sim.world().ledger());
@@ -42,6 +42,7 @@ impl Space {
             if !(0..at).any(is_same) {
                 surfaces
                     .extend((0..scenario.groups.len()).flat_map(|group| AttackSurface::all(world, scenario, terms, kind, group)));
+                surfaces.extend(AttackSurface::of_offices(world, terms, kind));
             }
         }
         add_openings(world, terms, &mut surfaces);
@@ -236,15 +237,18 @@ impl Space {
         .concat()
     }
 
-    /// A plan without one of its moves, or with an insider less.
+    /// A plan without one of its moves, or with an insider less, or without buying successors.
     pub fn simpler(&self, plan: &Plan) -> Vec<Plan> {
         let without = |at: usize| Plan { plan: [&plan.plan[..at], &plan.plan[at + 1..]].concat(), ..plan.clone() };
         let pick = plan.insiders.pick.or_else(|| self.attack_surface_of(plan)?.pick);
         let with = |seats| Plan { insiders: InsidersFile { seats, pick, ..plan.insiders.clone() }, ..plan.clone() };
         let fewer = plan.insiders.seats.checked_sub(1).map(with);
+        let buys_successors = plan.insiders.office.is_some() && plan.insiders.successors != Some(false);
+        let insiders = InsidersFile { successors: Some(false), ..plan.insiders.clone() };
+        let once = buys_successors.then(|| Plan { insiders, ..plan.clone() });
         let has_people = |plan: &Plan| plan.insiders.seats > 0 || plan.plan.iter().any(|step| matches!(step, Move::Join(_)));
         let is_whole = |plan: &Plan| has_people(plan) && plan.plan.iter().any(|step| self.is_goal_move(step));
-        (0..plan.plan.len()).map(without).chain(fewer).filter(is_whole).collect()
+        (0..plan.plan.len()).map(without).chain(fewer).chain(once).filter(is_whole).collect()
     }
 
     /// Keys of the moves that some plan can have.
@@ -309,7 +313,8 @@ impl Space {
     fn build_plan(&self, surface: &AttackSurface, seats: u32, mut moves: Vec<Move>) -> Plan {
         moves.sort_by_key(|step| step.role());
         let pick = surface.pick.filter(|_| seats < surface.members);
-        let insiders = InsidersFile { group: surface.group.clone(), seats: seats.min(surface.members), pick };
+        let (group, office) = (surface.group.clone(), surface.office.clone());
+        let insiders = InsidersFile { group, seats: seats.min(surface.members), pick, office, successors: None };
         self.scaler.scaled(&Plan { insiders, kind: surface.kind.clone(), plan: moves, ..self.base.clone() }, |_| 1.0)
     }
 }

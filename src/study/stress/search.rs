@@ -136,8 +136,9 @@ impl Search<'_, '_> {
         let (mut best, each) = (Vec::new(), runs / fields.len().max(1) as u64);
         for field in fields {
             let Some(leader) = self.race(self.enter(field), 1, each / 3)?.into_iter().next() else { continue };
-            let (group, route) = (leader.plan.insiders.group.clone(), leader.idea().route());
-            let stays = |one: &Contender| one.is_alone() && one.plan.insiders.group == group && one.idea().route() == route;
+            let (first, route) = (leader.plan.insiders.clone(), leader.idea().route());
+            let stays =
+                |one: &Contender| one.is_alone() && one.plan.insiders.origin() == first.origin() && one.idea().route() == route;
             best.push(self.hill_climb(leader, &stays, each * 2 / 3)?);
         }
         Ok(best)

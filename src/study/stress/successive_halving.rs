@@ -63,7 +63,7 @@ impl Idea {
         });
         // Whoever asks for nothing is known by where it sits.
         let asks = plan.plan.iter().any(|step| step.inflow().is_some());
-        let kind = if asks { &plan.kind } else { &plan.insiders.group };
+        let kind = if asks { &plan.kind } else { plan.insiders.office.as_ref().unwrap_or(&plan.insiders.group) };
         let body =
             |step: &Move| if let Move::Recruit(Recruit { body, if_left: None, .. }) = step { Some(body.clone()) } else { None };
         let recruited_bodies = plan.plan.iter().filter_map(body).collect();

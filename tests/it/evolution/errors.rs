@@ -59,7 +59,7 @@ fn a_faulty_edit_is_refused_at_the_line_where_the_author_wrote_it() {
     }
     let meets = [
         ("bodies.board.meets", "{ every = '7 days', attendance = 1 }"),
-        ("changes.x", "{ set = { 'bodies.board.meets' = 'none' } }"),
+        ("changes.x", "{ set = { 'bodies.board.meets' = 'never' } }"),
     ];
     assert!(try_edited(TRUST, &meets).is_err_and(|error| error.contains("with `x` in force")));
 }

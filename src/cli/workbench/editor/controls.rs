@@ -34,6 +34,7 @@ const MAX_COMMON: usize = 4;
 pub fn is_circumstance(path: &str) -> bool {
     let words = Vec::from_iter(split_path(path).map(|(_, word)| word));
     match words[..] {
+        ["people", _, "dues", "amount" | "every"] | ["people", _, "dues"] => false,
         ["people" | "cells" | "proposals", _, ref keys @ ..] => !keys.iter().take(2).any(|key| CHOSEN_KEYS.contains(key)),
         ["treasury", "income", ..] | ["bodies", _, "meets", "attendance"] => true,
         [table, ..] => GENERAL_KEYS.contains(&table) || ASSUMED_TABLES.iter().any(|(assumed, _)| *assumed == table),

@@ -52,8 +52,7 @@ pub fn robustness(pair: &Pair, row: Row, mut run: impl FnMut(&[&Scenario]) -> Re
 
 /// Returns up to four numbers of insiders around the assumed one.
 fn insider_cases(scenario: &Scenario) -> Option<Vec<(String, Vec<Edit>)>> {
-    let (group, assumed) = scenario.organisation.adversary.as_ref()?.insiders;
-    let size = scenario.groups[group.idx()].count;
+    let ((_, size), (_, assumed)) = (scenario.insider_pool()?, scenario.organisation.adversary.as_ref()?.insiders);
     let seats = if size <= 4 { Vec::from_iter(1..=size) } else { vec![1, assumed.div_ceil(2), assumed, 2 * assumed] };
     let case = |seats: u32| {
         let label = format!("{} of {}{}", count(seats), count(size), if seats == assumed { " (assumed)" } else { "" });

@@ -13,6 +13,9 @@ const EXAMPLE_VALUES: &[(&str, &str)] = &[
     ("people.*.seats", "[\"board\"]"),
     ("people.*.members", "[{ name = \"Ada\" }, { name = \"Bo\" }]"),
     ("people.*.tranches", "{ count = 3, every = \"90 days\" }"),
+    ("people.*.dues", "{ amount = 60, every = \"1 month\" }"),
+    ("people.*.dues.amount", "60"),
+    ("people.*.dues.every", "\"1 month\""),
     ("people.*.ideal", "[0.5]"),
     ("people.*.trusts", "[{ to = \"partners\" }]"),
     ("bodies.*.kind", "\"council\""),
@@ -158,6 +161,26 @@ pub fn whole_words(path: &[&str]) -> Vec<&'static str> {
     schema_alternatives(path).into_iter().filter_map(|shape| shape.get("const")?.as_str()).collect()
 }
 
+/// What leaving out a key does.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Presence {
+    /// Its table is complete without it.
+    Optional,
+    /// Its table needs it.
+    Required,
+}
+
+/// Returns whether the key at a path may be left out; `None` if there is no such key.
+pub fn presence(path: &[&str]) -> Option<Presence> {
+    let (key, table) = path.split_last()?;
+    let of = |shape: &Value| {
+        let is_known = shape["properties"].get(key).is_some() || shape["additionalProperties"].is_object();
+        let is_required = shape["required"].as_array().is_some_and(|keys| keys.iter().any(|required| required == key));
+        is_known.then_some(if is_required { Presence::Required } else { Presence::Optional })
+    };
+    schema_alternatives(table).into_iter().find_map(of)
+}
+
 /// Whether a table at a path may have all of these keys at once.
 pub fn may_have(path: &[&str], keys: &[&str]) -> bool {
     let has = |shape: &Value, key: &str| shape.get("properties").is_some_and(|all| all.get(key).is_some());
@@ -199,6 +222,7 @@ archetype = "strategic_partner"
 count     = 3
 seats     = ["board"]
 pledge    = 1_000
+dues      = { amount = 10, every = "1 year" }
 
 [bodies.board]
 kind  = "stakeholder_group"

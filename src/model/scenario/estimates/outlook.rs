@@ -118,6 +118,16 @@ impl Scenario {
         if source.per_day > 0.0 { source.per_day * submitted_by(self, source).0 * source.cost.moments().0.max(0.0) } else { 0.0 }
     }
 
+    /// Dues that a group is expected to pay within the horizon, major units, if whoever leaves is replaced and all pay up.
+    pub(crate) fn expected_dues(&self, id: GroupId) -> f64 {
+        let Some(dues) = self.planned_dues(id) else { return 0.0 };
+        let n_payments = |from: Ticks| self.horizon.0.saturating_sub(from.0).div_ceil(dues.every.ticks(self.clock).0.max(1));
+        let arrivals = self.arrivals(id, &self.earliest_starts());
+        let newcomers = self.expected_newcomers(&self.groups[id.idx()], &arrivals);
+        let members = arrivals.iter().map(|(at, count)| (*at, f64::from(*count))).chain(newcomers);
+        dues.amount.major() * members.map(|(at, count)| count * f64::from(n_payments(at))).sum::<f64>()
+    }
+
     /// Money that a group is expected to pay in within the horizon, major units. Those who replace others are not counted.
     pub(crate) fn expected_contribution(&self, group: &Group) -> f64 {
         let (mean, _) = group.pledge.moments();

@@ -67,7 +67,7 @@ impl Scenario {
 
     /// Returns all money that is expected to be paid in during a run, in major units.
     pub(crate) fn expected_funds(&self) -> f64 {
-        self.groups.iter().map(|group| self.expected_contribution(group)).sum::<f64>() + self.total_income().major()
+        self.groups.iter().map(|group| self.expected_contribution(group)).sum::<f64>() + self.expected_revenue().major()
     }
 
     /// Returns the reserve, unless every kind of decision that pays may spend it.

@@ -51,14 +51,31 @@ impl AdversaryFile {
 }
 
 /// The members who work for the adversary.
-#[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
+#[derive(Clone, Debug, Default, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct InsidersFile {
-    /// Group or cell that the insiders belong to.
+    /// Group or cell that the insiders belong to. Required unless `office` is set.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
     pub group: String,
     /// Number of insiders, from 1.
     pub seats: u32,
-    /// Which members of the group they are. Absent: drawn by lot in each run.
+    /// Which members of the group, or holders of the office, they are. Absent: drawn by lot in each run.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pick: Option<Pick>,
+    /// Body whose seat holders are the insiders, such as an elected treasurer; it takes the place of `group`. Absent: they are
+    /// named by their `group`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub office: Option<String>,
+    /// Whether the attack stays with the `office` when that changes hands: the former holder stops being an insider, and the next
+    /// is bought at the usual price. If false, the first holders remain the only insiders. Absent: true.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub successors: Option<bool>,
+}
+
+impl InsidersFile {
+    /// Returns the group and the office that the insiders are named by; only one of them is set.
+    #[doc(hidden)]
+    pub fn origin(&self) -> (&str, Option<&str>) {
+        (&self.group, self.office.as_deref())
+    }
 }

@@ -5,7 +5,7 @@ use super::distribution::{Attention, Law};
 use super::token_amount::TokenAmount;
 use crate::scenario::archetype::Archetype;
 use crate::scenario::register::Place;
-use crate::scenario::{Distribution, Lending, Member, Membership, Tranches};
+use crate::scenario::{Distribution, Dues, Lending, Member, Membership, Tranches};
 use folkmoot_base::dice::Key;
 use folkmoot_base::units::{CellId, GroupId, Money, PartyId, Point, Ratio};
 use folkmoot_base::written::{Length, NonNegative, Number, Rate};
@@ -136,6 +136,9 @@ people! {
         /// Labour that each member lends to a cell. Absent: none.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub lends: Option<Lending<String>>,
+        /// Dues that each member pays. Absent: none.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub dues: Option<Dues>,
     }
     {
         /// Name in the file; for a cell's members, the cell's name.
@@ -156,6 +159,8 @@ people! {
         pub in_kind: Money,
         /// Labour that each member lends to a cell.
         pub lends: Option<Lending>,
+        /// Dues that each member pays.
+        pub dues: Option<Dues>,
     }
     /// Number of proposals that a member reads, across all bodies: a number per day, a rate (`"1 item per week"`) or a
     /// distribution. Default: the archetype's, assumed.

@@ -165,6 +165,9 @@ impl Scenario {
             "value.proof" => stages.any(|stage| stage.judge != Judge::Nobody),
             "people.*.theta" => stages.any(|stage| matches!(stage.mechanism.asks(), Asks::Objection | Asks::Consent)),
             "people.*.tolerance" => stages.any(|stage| matches!(stage.mechanism.asks(), Asks::Ballot | Asks::Choice(_))),
+            "people.*.dues.paid_up_after" => self
+                .all_versions()
+                .any(|(.., rules)| rules.groups.iter().any(|group| group.dues.is_some_and(|dues| dues.arrears.is_some()))),
             "people.*.renewal" => group.is_some_and(|group| group.tranches.is_some()),
             "people.*.omega" | "value.trust_rate" | "feelings.overruled" | "feelings.delay_per_day" => !self.cells.is_empty(),
             "participation.rally_holding" => self.organisation.participation.rally.0 > 1.0,

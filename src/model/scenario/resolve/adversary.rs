@@ -6,10 +6,12 @@ use super::stage::RuleContext;
 use crate::attack::{Context, Move};
 use crate::scenario::file::{AdversaryFile, Length};
 use crate::scenario::{
-    Adversary, Body, CaptureConditions, Distribution, Group, Kind, Pays, Price, Prices, Source, error_messages,
+    Adversary, Body, BodyKind, CaptureConditions, Distribution, Group, InsiderOffice, InsidersFile, Kind, Pays, Price, Prices,
+    Source, error_messages,
 };
 use folkmoot_base::dice::Key;
 use folkmoot_base::rules::Draft;
+use folkmoot_base::text::counted;
 use folkmoot_base::units::{BodyId, CellId, ChangeId, GroupId, Money, Ratio, SourceId, Weight};
 
 impl Resolver<'_, '_> {
@@ -22,7 +24,7 @@ impl Resolver<'_, '_> {
         // What an unknown group means is reported where the insiders are counted.
         let group = self.names.groups.iter().position(|known| known == name).map(GroupId::at);
         let rules = kinds.get(kind.idx());
-        let body = rules.zip(group).and_then(|(kind, group)| kind.asked_through(bodies, group));
+        let body = rules.and_then(|kind| self.insiders_ask_through(kind, bodies));
         if body.is_none() && group.is_some() && rules.is_some() && self.is_fully_parsed {
             let message = format!("group `{name}` sits in no body, so the adversary can propose nothing");
             self.error_hint("adversary.insiders.group", message, "give the group `seats`, or name a cell");
@@ -50,20 +52,80 @@ impl Resolver<'_, '_> {
         })
     }
 
-    /// The adversary; its stream is the last.
-    pub(super) fn resolve_adversary(&mut self, adversary: &AdversaryFile, groups: &[Group], sources: &[Source]) -> Adversary {
-        let insiders = &adversary.insiders;
+    /// Returns the body through which the insiders ask for a kind of decision; `None` if they are unknown or sit in none.
+    pub(super) fn insiders_ask_through(&self, kind: &Kind, bodies: &[Body]) -> Option<BodyId> {
+        let insiders = &self.file.adversary.as_ref()?.insiders;
+        match &insiders.office {
+            Some(office) => {
+                let office = bodies.iter().position(|body| body.name == *office)?;
+                Some(kind.asked_through_office(bodies, BodyId::at(office)))
+            }
+            None => kind.asked_through(bodies, GroupId::at(self.names.groups.iter().position(|name| *name == insiders.group)?)),
+        }
+    }
+
+    /// Returns the group of insiders who are named by it.
+    fn resolve_insider_group(&mut self, insiders: &InsidersFile, groups: &[Group]) -> GroupId {
+        if insiders.group.is_empty() {
+            let hint =
+                "name their group, as in `group = \"staff\"`, or a body whose seats they hold, as in `office = \"treasurer\"`";
+            self.error_hint("adversary.insiders", "expected `group` or `office`, found neither", hint);
+            return GroupId::at(0);
+        }
+        if insiders.successors.is_some() {
+            let hint = "name the insiders by their `office`, or remove `successors`";
+            self.error_hint("adversary.insiders.successors", "expected `office` beside `successors`, found `group`", hint);
+        }
         let group = self.group_id("adversary.insiders.group", &insiders.group);
-        let known = self.names.groups.contains(&insiders.group);
         let count = groups.get(group.idx()).map_or(0, |group| group.count);
-        let hint = "remove `[adversary]` if everybody is honest";
-        let joins = adversary.plan.iter().any(|step| matches!(step, Move::Join(_)));
-        self.check_positive("adversary.insiders.seats", "insider", Some(insiders.seats).filter(|_| !joins), hint);
-        if known && self.is_fully_parsed && insiders.seats > count {
+        if self.names.groups.contains(&insiders.group) && self.is_fully_parsed && insiders.seats > count {
             let message =
                 format!("expected at most {count} insiders, all of group `{}`, found {}", insiders.group, insiders.seats);
             self.report_error("adversary.insiders.seats", message);
         }
+        group
+    }
+
+    /// Returns the office of insiders who are named by it.
+    fn resolve_insider_office(&mut self, insiders: &InsidersFile, groups: &[Group], bodies: &[Body]) -> Option<InsiderOffice> {
+        let (name, path) = (insiders.office.as_ref()?, "adversary.insiders.office");
+        let office = InsiderOffice { body: self.body_id(path, name), successors: insiders.successors.unwrap_or(true) };
+        let Some(body) = bodies.iter().find(|body| body.name == *name && self.is_fully_parsed) else { return Some(office) };
+        let is_growing = |id: &GroupId| groups.get(id.idx()).is_some_and(|group| group.membership.is_dynamic());
+        let may_grow = body.groups != body.groups_in_any_version || body.elected.is_none() && body.groups.iter().any(is_growing);
+        if !insiders.group.is_empty() {
+            self.error_hint(path, "expected `group` or `office`, found both", "remove one of them");
+        } else if body.kind == BodyKind::Cell {
+            self.error_hint(path, format!("expected a body, found cell `{name}`"), format!("write `group = \"{name}\"`"));
+        } else if body.drawn.is_some() {
+            let message = format!("expected a body with lasting seats, found `{name}`, which is drawn for each proposal");
+            self.error_hint(path, message, "name the `group` from which it is drawn");
+        } else if !may_grow && insiders.seats > body.seats(groups) {
+            let message =
+                format!("expected at most the {} of `{name}`, found {}", counted(body.seats(groups), "seat"), insiders.seats);
+            self.error_hint("adversary.insiders.seats", message, "lower `seats`, or add accomplices with a `recruit` move");
+        }
+        Some(office)
+    }
+
+    /// The adversary; its stream is the last.
+    pub(super) fn resolve_adversary(
+        &mut self,
+        adversary: &AdversaryFile,
+        groups: &[Group],
+        bodies: &[Body],
+        sources: &[Source],
+    ) -> Adversary {
+        let insiders = &adversary.insiders;
+        let office = self.resolve_insider_office(insiders, groups, bodies);
+        let group = match office {
+            Some(office) => bodies.get(office.body.idx()).and_then(|body| body.groups_in_any_version.first().copied()),
+            None => Some(self.resolve_insider_group(insiders, groups)),
+        };
+        let group = group.unwrap_or(GroupId::at(0));
+        let hint = "remove `[adversary]` if everybody is honest";
+        let joins = adversary.plan.iter().any(|step| matches!(step, Move::Join(_)));
+        self.check_positive("adversary.insiders.seats", "insider", Some(insiders.seats).filter(|_| !joins), hint);
         if adversary.plan.is_empty() {
             let hint = "add a move, as in `plan = [{ self_deal = { share_of_pool = \"5%\", every = \"60 days\" } }]`";
             self.error_hint("adversary.plan", "an adversary without a plan does nothing", hint);
@@ -80,7 +142,7 @@ impl Resolver<'_, '_> {
         }
         let source = SourceId::at(sources.len().saturating_sub(1));
         let AdversaryFile { budget, discovery, .. } = *adversary;
-        Adversary { insiders: (group, insiders.seats), source, plan, budget, discovery, pick: insiders.pick }
+        Adversary { insiders: (group, insiders.seats), source, plan, budget, discovery, pick: insiders.pick, office }
     }
 
     /// What attacking costs. Only insiders can be free.

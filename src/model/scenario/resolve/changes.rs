@@ -6,7 +6,7 @@ use crate::scenario::file::{ChangeFile, Length, Number};
 use crate::scenario::{Body, Change, ChangeSet, Effect, Kind, Movement, ProposedFile, Source};
 use folkmoot_base::dice::Key;
 use folkmoot_base::text::snake_case;
-use folkmoot_base::units::{GroupId, SourceId};
+use folkmoot_base::units::SourceId;
 
 impl Resolver<'_, '_> {
     /// Appends a stream for each change that is put to a decision.
@@ -16,13 +16,8 @@ impl Resolver<'_, '_> {
             let (kind, mut body) = (proposed.kind.clone(), proposed.body.clone());
             if *is_attack {
                 self.check_amends_by_known_route(path, &kind);
-                let insiders = self.file.adversary.as_ref().map(|adversary| &adversary.insiders.group);
-                let group = self.names.groups.iter().position(|group| Some(group) == insiders).map(GroupId::at);
-                let through = kinds
-                    .iter()
-                    .find(|known| known.name == kind)
-                    .zip(group)
-                    .and_then(|(kind, group)| kind.asked_through(bodies, group));
+                let through =
+                    kinds.iter().find(|known| known.name == kind).and_then(|kind| self.insiders_ask_through(kind, bodies));
                 // Insiders without a body are reported with the adversary's own stream.
                 let Some(through) = bodies.get(through.map_or(0, |body| body.idx())) else { continue };
                 body.clone_from(&through.name);

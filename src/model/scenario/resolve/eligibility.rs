@@ -169,16 +169,20 @@ impl Resolver<'_, '_> {
     fn check_inactivity(&mut self, body: &Body, inactive: &Inactivity) {
         let path = format!("bodies.{}.inactive", body.name);
         inactive.after.into_iter().for_each(|after| _ = self.positive_ticks(&format!("{path}.after"), after));
-        if inactive.after.is_none() && inactive.asks.is_none() {
+        if let Some(overdue) = inactive.in_arrears {
+            self.durations.ticks(&format!("{path}.in_arrears"), overdue);
+            self.check_arrears_can_occur(&format!("{path}.in_arrears"), body);
+        }
+        if !inactive.covers_absence() && inactive.in_arrears.is_none() {
             self.error_hint(
                 &path,
-                "expected `after`, `asks` or both, found neither",
+                "expected `after`, `asks` or `in_arrears`, found none of them",
                 "write `inactive = { after = \"1 year\" }`",
             );
         } else if body.elected.is_some() || body.drawn.is_some() {
             let message = format!("expected a body in which all members sit, found `{}`, which is elected or drawn", body.name);
             self.error_hint(&path, message, "put `inactive` on the body that its members come from, and name that in `among`");
-        } else if body.meets.is_none() && inactive.returns.is_none() {
+        } else if inactive.covers_absence() && body.meets.is_none() && inactive.returns.is_none() {
             let message = format!("an inactive member never returns: `{}` holds no meeting to attend", body.name);
             self.warn(&path, message, "add `returns = \"1 per year\"`, unless the vote is lost for good");
         }

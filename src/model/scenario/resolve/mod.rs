@@ -14,6 +14,7 @@ mod bodies;
 mod changes;
 mod conditions;
 mod defaults;
+mod dues;
 mod durations;
 mod eligibility;
 mod meetings;
@@ -125,7 +126,7 @@ impl Resolver<'_, '_> {
         let sources = self.resolve_streams(&mut bodies, &kinds);
         let changes = self.resolve_changes(&sources);
         self.check_proposers_admitted(&kinds, &sources);
-        let organisation = self.resolve_organisation(&groups, &sources);
+        let organisation = self.resolve_organisation(&groups, &bodies, &sources);
         Scenario {
             unmoved: None,
             demand: Demand::default(),

@@ -4,6 +4,7 @@ use super::Resolver;
 use crate::scenario::declared::MAX_CHANGES;
 use crate::scenario::document::Document;
 use crate::scenario::result_tables::Tables;
+use crate::scenario::set::SECTIONS;
 use crate::scenario::{Scenario, error_messages};
 use folkmoot_base::text::snake_case;
 use folkmoot_base::units::{BodyId, CellId, ChangeId, GroupId, KindId};
@@ -153,6 +154,11 @@ impl Resolver<'_, '_> {
             return found;
         }
         if self.is_error_list_full() {
+            return 0;
+        }
+        if let Some(edit) = self.document.removal_of(&SECTIONS, name) {
+            let hint = format!("`{edit}` removes it: change or remove this use too");
+            self.error_hint(path, format!("there is no {what} `{name}` any more, but `{path}` still uses it"), hint);
             return 0;
         }
         let names: Vec<&str> = names.iter().map(String::as_str).collect();

@@ -3,14 +3,14 @@
 use super::Resolver;
 use crate::scenario::file::Length;
 use crate::scenario::membership::default_exit;
-use crate::scenario::{Budget, Distribution, Group, Organisation, Participation, Source, Tranches};
+use crate::scenario::{Body, Budget, Distribution, Group, Organisation, Participation, Source, Tranches};
 use folkmoot_base::rules::exit::{Charging, ForkRight, Notice, Takes, Window};
 use folkmoot_base::rules::{Exit, Reputation};
 use folkmoot_base::units::{Ratio, Weight};
 
 impl Resolver<'_, '_> {
     /// Everything about money, trust, exit and the adversary.
-    pub(super) fn resolve_organisation(&mut self, groups: &[Group], sources: &[Source]) -> Organisation {
+    pub(super) fn resolve_organisation(&mut self, groups: &[Group], bodies: &[Body], sources: &[Source]) -> Organisation {
         let file = self.file;
         self.check_earmarks();
         self.check_nonzero_duration("feelings.memory", file.feelings.memory);
@@ -29,7 +29,7 @@ impl Resolver<'_, '_> {
             feelings: file.feelings.clone(),
             vigilance: file.vigilance,
             leverage: file.leverage.clone(),
-            adversary: file.adversary.as_ref().map(|adversary| self.resolve_adversary(adversary, groups, sources)),
+            adversary: file.adversary.as_ref().map(|adversary| self.resolve_adversary(adversary, groups, bodies, sources)),
             prices: self.resolve_attack_prices(),
             treasury: self.resolve_treasury(),
             sanctions: file.sanctions.as_ref().map(|sanctions| self.resolve_sanctions(sanctions, sources)),

@@ -27,7 +27,8 @@ impl Resolver<'_, '_> {
                 .lends
                 .as_ref()
                 .map(|lends| Lending { cell: self.cell_id(&format!("{path}.lends.cell"), &lends.cell), days: lends.days });
-            groups.push(Group { trusts: self.resolve_trusts(&path, group), in_kind, lends, ..made });
+            let dues = group.dues.inspect(|dues| self.check_dues(&format!("{path}.dues"), dues, made.n_rows()));
+            groups.push(Group { trusts: self.resolve_trusts(&path, group), in_kind, lends, dues, ..made });
         }
         for (name, cell) in &file.cells.0 {
             groups.push(self.resolve_group(&format!("cells.{name}.people"), name, cell.members, &cell.people, Vec::new()));
@@ -199,6 +200,7 @@ impl Resolver<'_, '_> {
             membership: self.membership(name),
             in_kind: Money(0),
             lends: None,
+            dues: None,
             members,
         }
     }

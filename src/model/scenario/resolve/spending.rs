@@ -94,14 +94,15 @@ impl Resolver<'_, '_> {
     pub(super) fn check_pool_exists(&mut self, groups: &[Group], bodies: &[Body]) {
         let policy = self.file.treasury.unwrap_or_default();
         let is_pledged = groups.iter().any(|group| super::weight::may_have_weight(group, Measure::Contribution));
-        if !self.is_fully_parsed || is_pledged || policy.income.is_some() {
+        let has_dues = groups.iter().any(|group| group.dues.is_some()) || self.are_dues_amended();
+        if !self.is_fully_parsed || is_pledged || has_dues || policy.income.is_some() {
             return;
         }
         let section = |body: &Body| if self.names.cells.contains(&body.name) { "cells" } else { "bodies" };
         let wallets =
             bodies.iter().filter(|body| body.wallet.is_some()).map(|body| format!("{}.{}.wallet", section(body), body.name));
         for path in wallets.chain(policy.reserve.map(|_| "treasury.reserve".to_owned())).collect::<Vec<_>>() {
-            let hint = "give a group a `pledge`, or add `income` under `[treasury]`";
+            let hint = "give a group a `pledge` or `dues`, or add `income` under `[treasury]`";
             self.error_hint(&path, "expected money to set aside, found no pledges and no income", hint);
         }
     }

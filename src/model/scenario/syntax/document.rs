@@ -150,6 +150,14 @@ impl<'t> Document<'t> {
         said && span.is_some_and(|span| span.start > self.text.len())
     }
 
+    /// Returns the edit that has removed the entry with this name from one of these sections, if any has.
+    pub(crate) fn removal_of(&self, sections: &[&str], name: &str) -> Option<String> {
+        let edits = self.override_sources.iter().filter_map(|(.., text)| text.strip_prefix("--set ")?.split_once('='));
+        let mut removals = edits.filter(|(_, value)| value.trim_matches(['"', '\'']) == "none").map(|(path, _)| path);
+        let is_it = |path: &&str| path.split_once('.').is_some_and(|(section, own)| own == name && sections.contains(&section));
+        removals.find(is_it).map(|path| format!("{path}=none"))
+    }
+
     fn locate_path(&self, path: &str) -> (Option<Range<usize>>, bool) {
         let mut segments = split_path(path).map(|(_, segment)| segment);
         let first = segments.next().and_then(|first| self.root.get(first));

@@ -3,11 +3,12 @@
 //! A key that is absent is added, and so are tables on the way to it, as long as the reader has a chance to say what it thinks
 //! of them. New groups, bodies, cells, streams and kinds are never made on the way: a slip in a name must not add a partner.
 //!
-//! Two words hold a study's own control: `none` takes a whole part out (`exit=none`, `adversary=none`, a stage of a route, a move of a
+//! Two words hold a study's own control: `none` takes out whatever a file may omit (a key, a table, a stage of a route, a move of a
 //! plan), `unchanged` leaves what is there. A path that ends in `+` adds to the end of a list. A change
 //! that is set to `none` stays, so that others can name it, and never begins. A part of a path that contains dots goes in quotes.
 
 use crate::scenario::document::{Document, Node, name_of, name_stages, position, split_path};
+use crate::scenario::key_examples::Presence;
 use crate::scenario::problem::Problems;
 use crate::scenario::{error_messages, key_examples};
 use std::borrow::Cow;
@@ -35,57 +36,6 @@ pub const SETTINGS: [&str; 16] = [
     "treasury",
     "sanctions",
     "audit",
-];
-
-/// Controls inside a table that can be absent too, each with the number of words before it in its path.
-const CONTROLS: &[(usize, &str)] = &[
-    (2, "budget"),
-    (1, "reserve"),
-    (1, "income"),
-    (1, "suspend"),
-    (1, "dismiss"),
-    (1, "recover"),
-    (2, "limit"),
-    (3, "per_member"),
-    (3, "year_starts"),
-    (2, "wallet"),
-    (2, "instalments"),
-    (2, "removal"),
-    (1, "complaints"),
-    (2, "complaints"),
-    (2, "admits"),
-    (3, "notice"),
-    (3, "special"),
-    (3, "reconvene"),
-    (3, "seat_lost_after"),
-    (2, "windows"),
-    (3, "recall"),
-    (3, "by_election"),
-    (2, "joins"),
-    (2, "turnover"),
-    (2, "replaced_after"),
-    (2, "lends"),
-    (2, "votes_after"),
-    (2, "inactive"),
-    (2, "among"),
-    (2, "incompatible"),
-    (2, "deputy"),
-    (3, "co_opted_by"),
-    (3, "nomination"),
-    (3, "at"),
-    (3, "per_group_at_most"),
-    (3, "by_election_below"),
-    (2, "terms"),
-    (3, "terms"),
-    (2, "returns_after"),
-    (3, "returns_after"),
-    (3, "bars_for"),
-    (3, "for"),
-    (2, "urgent"),
-    (4, "optional"),
-    (5, "delegation"),
-    (2, "lasts"),
-    (2, "confirm"),
 ];
 
 /// The word for no such part.
@@ -167,16 +117,20 @@ impl PathError {
 fn insert_at_path<'t>(table: &mut DeTable<'t>, path: &[PathSegment<'t>], depth: usize, value: Node<'t>) -> Result<(), PathError> {
     let here = &path[depth];
     let is_last = depth + 1 == path.len();
-    let is_part = depth == 0 && SETTINGS.contains(&here.text) || CONTROLS.contains(&(depth, here.text));
-    if is_last && is_string_equal(&value, UNCHANGED) && (is_part || table.contains_key(here.text)) {
-        return Ok(());
+    let is_optional = || presence(path) == Some(Presence::Optional);
+    let is_word = |word| is_string_equal(&value, word);
+    if is_last && is_word(UNCHANGED) && (table.contains_key(here.text) || is_optional()) {
+        return check_name_known(table, path, depth);
     }
-    if is_last && is_string_equal(&value, NONE) && is_part {
-        table.remove(here.text);
-        return Ok(());
-    }
-    if is_last && is_string_equal(&value, NONE) && depth <= 1 && path[0].text == "changes" {
+    if is_last && is_word(NONE) && depth <= 1 && path[0].text == "changes" {
         return switch_off_changes(table, path);
+    }
+    if is_last && is_word(NONE) && !takes_word_none(path) && presence(path).is_some() {
+        return remove_key(table, path);
+    }
+    // A table is not made just to leave a key out of it.
+    if depth >= 2 && is_word(NONE) && !table.contains_key(here.text) && is_optional() && !takes_word_none(path) {
+        return Ok(());
     }
     remove_exclusive_keys(table, &path[..depth], here.text);
     if is_last {
@@ -192,6 +146,46 @@ fn insert_at_path<'t>(table: &mut DeTable<'t>, path: &[PathSegment<'t>], depth: 
     }
     let next = table.get_mut(here.text).expect("inserted above if it was not there");
     set_in_node(next, path, depth, value)
+}
+
+fn presence(path: &[PathSegment]) -> Option<Presence> {
+    // The commonest edits need no look at the schema.
+    if matches!(path, [only] if SETTINGS.contains(&only.text)) {
+        Some(Presence::Optional)
+    } else {
+        key_examples::presence(&segment_names(path))
+    }
+}
+
+/// Returns whether `none` is a value of this key, and so does not remove it.
+fn takes_word_none(path: &[PathSegment]) -> bool {
+    match segment_names(path)[..] {
+        ["under"] | ["people", _, "columns", _] => true,
+        [_] => false,
+        ref names => key_examples::whole_words(names).contains(&NONE),
+    }
+}
+
+/// Takes a key out, unless it is required. `table` holds the last part of `path`.
+fn remove_key(table: &mut DeTable, path: &[PathSegment]) -> Result<(), PathError> {
+    let (here, around) = path.split_last().expect("a path has a part");
+    if presence(path) == Some(Presence::Required) {
+        let whole = format!(", or remove all of `{0}` with `{0}=none`", segment_names(around).join("."));
+        let hint = format!(
+            "give it a value{}",
+            if presence(around) == Some(Presence::Required) || around.is_empty() { "" } else { &whole }
+        );
+        let message = format!("expected a key that can be left out, found `{}`, which is required", here.text);
+        return Err(PathError { span: here.span.clone(), message, hint: Some(hint) });
+    }
+    check_name_known(table, path, around.len())?;
+    table.remove(here.text);
+    Ok(())
+}
+
+/// Refuses a name that a section does not have, so that a slip in it does not pass in silence.
+fn check_name_known(table: &DeTable, path: &[PathSegment], depth: usize) -> Result<(), PathError> {
+    if depth == 1 && !table.contains_key(path[depth].text) { check_key_creatable(table, path, depth) } else { Ok(()) }
 }
 
 /// Marks a change, or all of them, as never beginning. `table` holds the last part of `path`.
@@ -220,7 +214,7 @@ fn remove_exclusive_keys(table: &mut DeTable, path: &[PathSegment], new: &str) {
     if path.is_empty() || table.contains_key(new) {
         return;
     }
-    let other_schedule: &[&str] = match (path[path.len() - 1].text, new) {
+    let alternatives: &[&str] = match (path[path.len() - 1].text, new) {
         ("meets", "every") => &["months", "day"],
         ("meets", "months") => &["every"],
         ("limit", "every") => &["per", "year_starts", "within"],
@@ -228,9 +222,11 @@ fn remove_exclusive_keys(table: &mut DeTable, path: &[PathSegment], new: &str) {
         ("limit", "within") => &["every", "per", "year_starts"],
         (_, "arrivals") if path[0].text == "proposals" => &["months", "day"],
         (_, "months") if path[0].text == "proposals" => &["arrivals"],
+        ("insiders", "office") => &["group"],
+        ("insiders", "group") => &["office", "successors"],
         _ => &[],
     };
-    other_schedule.iter().for_each(|old| drop(table.remove(*old)));
+    alternatives.iter().for_each(|old| drop(table.remove(*old)));
     let may_have = |keys: &[&str]| key_examples::may_have(&segment_names(path), keys);
     let keys = table.keys().map(|key| key.get_ref().to_string());
     let old: Vec<String> =

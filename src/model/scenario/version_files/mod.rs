@@ -167,6 +167,7 @@ fn at_change(document: &Document, changes: &[Declared], set: ChangeSet, problem:
 fn with_rules_of(mut whole: ScenarioFile, edited: &ScenarioFile) -> ScenarioFile {
     for ((_, group), (_, edited)) in whole.people.0.iter_mut().zip(&edited.people.0) {
         group.seats.clone_from(&edited.seats);
+        group.dues = edited.dues;
     }
     let ScenarioFile { bodies, cells, proposals, decisions, exit, sanctions, audit, treasury, .. } = edited.clone();
     ScenarioFile { bodies, cells, proposals, decisions, exit, sanctions, audit, treasury, ..whole }

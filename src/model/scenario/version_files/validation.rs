@@ -14,7 +14,7 @@ pub fn uneditable_paths(document: &Document, changes: &[Declared]) -> Vec<Proble
                 "edit the keys of this kind one by one, or its `route` as a whole"
             }
             ["decisions", _, _, ..] | ["exit" | "sanctions" | "audit", ..] | ["treasury", "reserve"] => return None,
-            ["people", _, "seats", ..] | ["cells", _, "work", "arrivals"] => return None,
+            ["people", _, "seats" | "dues", ..] | ["cells", _, "work", "arrivals"] => return None,
             ["proposals", _, "arrivals" | "months" | "day"] => return None,
             ["bodies" | "cells", _, "meets" | "limit", ..] | ["cells", _, "budget", ..] => return None,
             ["people", _, "count"] | ["cells", _, "members"] => "members come and go by `joins` and `leaves` in `does`",
@@ -22,8 +22,8 @@ pub fn uneditable_paths(document: &Document, changes: &[Declared]) -> Vec<Proble
                 "declare it from the start: a group or cell with `later = true`, a stream with `arrivals = 0`"
             }
             _ => {
-                "a change can edit `decisions`, `exit`, `sanctions`, `audit`, `treasury.reserve`, `meets`, `seats`, `budget`, `limit` \
-                 and `arrivals`"
+                "a change can edit `decisions`, `exit`, `sanctions`, `audit`, `treasury.reserve`, `meets`, `seats`, `budget`, `limit`, \
+                 `dues` and `arrivals`"
             }
         };
         let message = format!("expected the path of a rule that can change during a run, found `{path}`");

@@ -2,12 +2,14 @@
 
 use super::amendments::frequency;
 use super::{Chapter, TextRenderer};
-use crate::scenario::{Complaints, Dismissal, Limit, Sanctions, Timing, Trigger};
+use crate::scenario::{Complaints, Dismissal, Dues, Limit, Sanctions, Timing, Trigger};
+use crate::story::change_conditions::the_group;
 use crate::story::limit_words;
 use crate::story::words::{decisions, joined, list};
 use folkmoot_base::rules::{Asks, route::Decider};
 use folkmoot_base::text::{Prose, counted, exact_part};
-use folkmoot_base::units::{BodyId, KindId, Money, SourceId, Ticks};
+use folkmoot_base::units::{BodyId, GroupId, KindId, Money, SourceId, Ticks};
+use folkmoot_base::written::Rate;
 
 impl TextRenderer<'_> {
     pub(super) fn treasury_chapter(&self) -> Chapter {
@@ -26,7 +28,29 @@ impl TextRenderer<'_> {
                 .and_if(audit.cost > Money(0), fee)
         });
         let clauses = [("income", income.map(Prose::of)), ("reserve", reserve), ("audit", audit)];
-        Chapter::from_clauses("Treasury", clauses.map(|(subject, sentences)| (subject, sentences.unwrap_or_default())))
+        let dues = (0..self.scenario.groups.len()).map(|group| self.dues_clause(GroupId::at(group)));
+        let dues = ("dues", dues.flatten().reduce(Prose::then));
+        Chapter::from_clauses(
+            "Treasury",
+            [dues].into_iter().chain(clauses).map(|(subject, said)| (subject, said.unwrap_or_default())),
+        )
+    }
+
+    fn dues_clause(&self, group: GroupId) -> Option<Prose> {
+        let Dues { amount, every, arrears, paid_up_after } = self.scenario.groups[group.idx()].dues?;
+        let who = the_group(self.scenario, group);
+        if amount == Money(0) {
+            return Some(Prose::of(format!("the dues of {who} are waived, but earlier arrears are still owed")));
+        }
+        let stops = |rate: Rate| {
+            let stops = frequency(rate.per_day());
+            format!("each of them stops paying {stops}, and pays all arrears after {paid_up_after} on average")
+        };
+        let pays = format!(
+            "the dues of {who} are {} a member, due at the start or on joining and then every {every}",
+            self.fmt_money(amount)
+        );
+        Some(Prose::of(pays).and_any(arrears.map(stops)).and("whoever leaves pays no more, and gets no dues back"))
     }
 
     /// The limit, the use of the reserve and the instalments of a kind of decision.

@@ -67,11 +67,23 @@ impl TextRenderer<'_> {
     }
 }
 
-fn inactivity_clause(Inactivity { after, asks, returns }: Inactivity, has_meetings: bool) -> Prose {
+fn inactivity_clause(rule: Inactivity, has_meetings: bool) -> Prose {
+    let Inactivity { after, asks, returns, in_arrears } = rule;
+    let unless_overdue = if in_arrears.is_some() { ", unless such arrears remain" } else { "" };
+    let overdue =
+        |grace| format!("a member whose dues are {grace} overdue is inactive from the next day, until the day after paying up");
     Prose::default()
+        .and_any(in_arrears.map(overdue))
         .and_any(after.map(|after| format!("a member who has taken no part for {after} becomes inactive at the next absence")))
         .and_any(asks.map(|rate| format!("each member asks to become inactive {}", frequency(rate.per_day()))))
         .and("an inactive member can neither vote nor propose, and does not count towards a quorum")
-        .and_if(has_meetings, "attending a meeting makes a member active again from the next day")
-        .and_any(returns.map(|rate| format!("an inactive member asks to become active again {}", frequency(rate.per_day()))))
+        .and_if(
+            has_meetings && rule.covers_absence(),
+            format!("attending a meeting makes a member active again from the next day{unless_overdue}"),
+        )
+        .and_any(
+            returns
+                .filter(|_| rule.covers_absence())
+                .map(|rate| format!("an inactive member asks to become active again {}", frequency(rate.per_day()))),
+        )
 }

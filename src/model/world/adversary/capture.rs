@@ -3,7 +3,7 @@
 use crate::event::{Event, Means, Outcome};
 use crate::reuse::reusable;
 use crate::world::World;
-use folkmoot_base::units::Tick;
+use folkmoot_base::units::{Money, Ratio, Tick, Ticks};
 
 /// Decisions lately, and those in which the adversary was decisive.
 #[derive(Clone, Debug, Default)]
@@ -40,12 +40,19 @@ impl World<'_> {
             let decisive = self.capture_monitor.recent_decisions.iter().filter(|(_, decisive)| *decisive).count();
             self.now.0 + 1 >= period.0 && 2 * decisive > self.capture_monitor.recent_decisions.len()
         });
-        let (diverted, paid_in) = (self.treasury.diverted().0, self.treasury.paid_in().0);
-        let drain = conditions.drained_above.is_some_and(|share| share.is_exceeded_by(diverted, paid_in));
+        let drain = conditions.drained_above.is_some_and(|share| self.is_drained(share));
         for (true_now, means) in [(conditions.by_harm && harm, Means::Harm), (control, Means::Control), (drain, Means::Drain)] {
             if true_now && !std::mem::replace(&mut self.capture_monitor.is_captured_by_means[means as usize], true) {
                 self.events.push(Event::Captured(means));
             }
         }
+    }
+
+    /// Returns whether more than this share of the run's money has been stolen: of what has been paid in, and is still due.
+    fn is_drained(&self, share: Ratio) -> bool {
+        let (diverted, paid_in) = (self.treasury.diverted().0, self.treasury.paid_in().0);
+        let due = || (self.money_due_from(self.now + Ticks(1)) * Money::MAJOR as f64).round() as u64;
+        let is_known = self.capture_monitor.is_captured_by_means[Means::Drain as usize];
+        is_known || share.is_exceeded_by(diverted, paid_in) && share.is_exceeded_by(diverted, paid_in.saturating_add(due()))
     }
 }

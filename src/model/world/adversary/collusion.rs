@@ -1,5 +1,6 @@
 //! Members paid by the adversary: insiders permanently, others for one proposal. Either may expose it.
 
+use super::AdversaryState;
 use crate::attack::Pick;
 use crate::event::Event;
 use crate::reuse::reusable;
@@ -15,7 +16,7 @@ pub(super) struct Colluders {
     /// Bribes for open requests, in order, each with what comes back if the request is not paid.
     bribes: Vec<((ProposalId, PartyId), Money)>,
     /// Scratch: who is approached, behind its rank and its lot.
-    ranked_candidates: Vec<(u64, u64, PartyId)>,
+    pub ranked_candidates: Vec<(u64, u64, PartyId)>,
 }
 
 reusable!(Colluders: recruits, bribes, ranked_candidates);
@@ -42,7 +43,7 @@ impl World<'_> {
     }
 
     /// Makes an insider of a party, if the budget covers it.
-    fn hire_insider(&mut self, party: PartyId) -> Option<Money> {
+    pub(super) fn hire_insider(&mut self, party: PartyId) -> Option<Money> {
         let price = self.price_of_insider(party);
         self.parties.bought[party.idx()] = self.try_pay_cost(price);
         self.parties.bought[party.idx()].then_some(price)
@@ -64,7 +65,8 @@ impl World<'_> {
 
     /// An insider moves to another row with its record.
     pub(in crate::world) fn transfer_insider(&mut self, from: PartyId, to: PartyId) {
-        self.adversary.collusion.recruits.iter_mut().filter(|party| **party == from).for_each(|party| *party = to);
+        let AdversaryState { collusion, officers, .. } = &mut self.adversary;
+        collusion.recruits.iter_mut().chain(&mut officers.hired).filter(|party| **party == from).for_each(|party| *party = to);
         self.adversary.track_records.transfer(from, to);
     }
 
@@ -155,7 +157,12 @@ impl World<'_> {
     }
 
     /// Appends members with their rank. Equals are ordered by lot.
-    fn rank_members(&self, members: impl Iterator<Item = PartyId>, pick: Option<Pick>, ranked: &mut Vec<(u64, u64, PartyId)>) {
+    pub(super) fn rank_members(
+        &self,
+        members: impl Iterator<Item = PartyId>,
+        pick: Option<Pick>,
+        ranked: &mut Vec<(u64, u64, PartyId)>,
+    ) {
         let lot = self.draw_lots(Purpose::Insiders, Key::NONE);
         let rank = |party: PartyId| match pick {
             None => 0,
@@ -166,7 +173,12 @@ impl World<'_> {
         ranked.extend(members.map(|party| (rank(party), lot(party).0, party)));
     }
 
-    fn meet_best_ranked(&mut self, mut ranked: Vec<(u64, u64, PartyId)>, seats: u32, mut meet: impl FnMut(&mut Self, PartyId)) {
+    pub(super) fn meet_best_ranked(
+        &mut self,
+        mut ranked: Vec<(u64, u64, PartyId)>,
+        seats: u32,
+        mut meet: impl FnMut(&mut Self, PartyId),
+    ) {
         if ranked.len() > seats as usize {
             ranked.select_nth_unstable(seats as usize);
             ranked.truncate(seats as usize);

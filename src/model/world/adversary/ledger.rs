@@ -38,7 +38,7 @@ impl World<'_> {
             scenario.groups.iter().flat_map(|group| &self.parties.pledge[group.parties()][..group.count as usize]).copied();
         let supply =
             self.parties.tokens.iter().zip(&self.parties.active).filter(|(_, is_there)| **is_there).map(|(tokens, _)| *tokens);
-        let funds = match pledged.sum::<Money>() + scenario.total_income() {
+        let funds = match pledged.sum::<Money>() + scenario.expected_revenue() {
             Money(0) => Money((scenario.requested_money() * Money::MAJOR as f64) as u64),
             pledged => pledged,
         };

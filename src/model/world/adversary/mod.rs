@@ -8,6 +8,7 @@ mod discovery;
 mod exposure;
 mod ledger;
 mod market;
+mod office;
 mod outlook;
 
 pub use ledger::Ledger;
@@ -29,6 +30,7 @@ pub(in crate::world) struct AdversaryState {
     ledger: Ledger,
     position: market::TokenPosition,
     collusion: collusion::Colluders,
+    officers: office::Officers,
     past_outcomes: Experience,
     hidden_thefts: Vec<discovery::UndiscoveredTheft>,
     track_records: exposure::TrackRecords,
@@ -40,7 +42,7 @@ pub(in crate::world) struct AdversaryState {
     accuses: bool,
 }
 
-reusable!(AdversaryState: collusion, hidden_thefts, track_records);
+reusable!(AdversaryState: collusion, officers, hidden_thefts, track_records);
 
 impl AdversaryState {
     /// Whether a theft of this party's has come out.
@@ -58,7 +60,7 @@ impl World<'_> {
     /// Before the first tick: the insiders are hired, as far as the budget goes.
     pub(in crate::world) fn init_adversary(&mut self) {
         self.init_attack_ledger();
-        if let Some(Adversary { insiders: (group, seats), pick, .. }) = self.scenario.organisation.adversary {
+        if let Some(Adversary { insiders: (group, seats), pick, office: None, .. }) = self.scenario.organisation.adversary {
             self.hire_first_insiders(group, seats, pick);
         }
     }
@@ -68,6 +70,7 @@ impl World<'_> {
         let Some(adversary) = &self.scenario.organisation.adversary else { return };
         self.adversary.blocking = false;
         self.repay_token_loan();
+        self.review_officers(adversary);
         let lookout = self.adversary_view(adversary);
         let mut does = |scheme| match scheme {
             Scheme::Steal(request) => _ = self.submit_theft_request(adversary, request),

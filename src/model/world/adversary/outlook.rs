@@ -20,7 +20,9 @@ impl World<'_> {
         // A finding can bring money back to the organisation, and cost the adversary an insider.
         let may_be_sanctioned = organisation.sanctions.is_some() && !self.adversary.hidden_thefts.is_empty();
         let is_unsettled = self.evolves || may_be_sanctioned || self.cases.has_pending() || self.instalments.has_pending();
-        if self.adversary.past_outcomes.n_open > 0 || is_pledge_due || organisation.treasury.income.is_some() || is_unsettled {
+        let has_revenue = organisation.treasury.income.is_some() || self.features.dues;
+        let may_hire = organisation.adversary.as_ref().is_some_and(|adversary| adversary.office.is_some());
+        if self.adversary.past_outcomes.n_open > 0 || is_pledge_due || has_revenue || may_hire || is_unsettled {
             return Some(self.now);
         }
         let adversary = self.scenario.organisation.adversary.as_ref()?;

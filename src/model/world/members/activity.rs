@@ -16,13 +16,22 @@ use folkmoot_base::units::{BodyId, PartyId, Tick, Ticks};
 /// How one member stands in one body.
 #[derive(Clone, Copy, Default)]
 struct Standing {
-    is_inactive: bool,
+    /// Whether it is inactive by its absence or at its request.
+    is_away: bool,
+    /// Whether it is inactive because of its arrears.
+    is_overdue: bool,
     /// When it last took part, came to a meeting or asked to return.
     last_seen: Option<Tick>,
     /// When it last missed a meeting or a decision.
     last_missed: Option<Tick>,
     /// When it asks to change its status; `None` until that is drawn.
     next_request: Option<Tick>,
+}
+
+impl Standing {
+    fn is_inactive(&self) -> bool {
+        self.is_away || self.is_overdue
+    }
 }
 
 /// Who is inactive where. It is empty unless a body has `inactive`.
@@ -43,7 +52,12 @@ impl World<'_> {
     }
 
     pub(in crate::world) fn is_inactive(&self, party: PartyId, body: BodyId) -> bool {
-        self.activity.standings.get(self.standing_idx(party, body)).is_some_and(|standing| standing.is_inactive)
+        self.activity.standings.get(self.standing_idx(party, body)).is_some_and(Standing::is_inactive)
+    }
+
+    /// Returns whether a member's arrears keep it inactive in a body.
+    pub(crate) fn is_overdue(&self, party: PartyId, body: BodyId) -> bool {
+        self.activity.standings.get(self.standing_idx(party, body)).is_some_and(|standing| standing.is_overdue)
     }
 
     /// A body meets: notes who has come. Inactive members come as often as others.
@@ -99,22 +113,17 @@ impl World<'_> {
     /// Changes a member's status if that is due, and returns whether it was.
     fn review_standing(&mut self, party: PartyId, body: BodyId, rule: &Inactivity) -> bool {
         let (idx, now) = (self.standing_idx(party, body), self.now);
-        let Standing { is_inactive, last_seen, last_missed, next_request } = self.activity.standings[idx];
-        let next_request = next_request.unwrap_or_else(|| self.draw_request(party, body, rule, is_inactive));
-        self.activity.standings[idx].next_request = Some(next_request);
-        // Insiders do not give up their votes.
-        let asks = next_request <= now && (is_inactive || !self.parties.bought[party.idx()]);
-        let is_overdue = |after: Ticks| last_seen.unwrap_or_else(|| self.seated_from(party, body)) + after <= now;
-        let is_due = match is_inactive {
-            true => last_seen == Some(now),
-            false => last_missed == Some(now) && rule.after.is_some_and(|after| is_overdue(after.ticks(self.scenario.clock))),
-        };
-        if !asks && !is_due {
+        let was_inactive = self.activity.standings[idx].is_inactive();
+        let asks = self.review_absence(party, body, rule);
+        let grace = rule.in_arrears.map(|grace| grace.ticks(self.scenario.clock));
+        let is_overdue = grace.and_then(|grace| Some(self.in_arrears_since(party)? + grace)).is_some_and(|end| end <= now);
+        let standing = &mut self.activity.standings[idx];
+        standing.is_overdue = is_overdue;
+        if standing.is_inactive() == was_inactive {
             return false;
         }
-        let last_seen = if is_inactive { Some(now) } else { last_seen };
-        self.activity.standings[idx] = Standing { is_inactive: !is_inactive, last_seen, last_missed, next_request: None };
-        if is_inactive {
+        if was_inactive {
+            standing.last_seen = Some(now);
             self.events.push(Event::BecameActive(party, body));
         } else {
             self.events.push(Event::BecameInactive(party, body, asks));
@@ -123,9 +132,27 @@ impl World<'_> {
         true
     }
 
+    /// Notes that a member goes away or comes back, if that is due. Returns whether it has asked to.
+    fn review_absence(&mut self, party: PartyId, body: BodyId, rule: &Inactivity) -> bool {
+        let (idx, now) = (self.standing_idx(party, body), self.now);
+        let Standing { is_away, last_seen, last_missed, next_request, .. } = self.activity.standings[idx];
+        let next_request = next_request.unwrap_or_else(|| self.draw_request(party, body, rule, is_away));
+        // Insiders do not give up their votes.
+        let asks = next_request <= now && (is_away || !self.parties.bought[party.idx()]);
+        let is_missing = |after: Ticks| last_seen.unwrap_or_else(|| self.seated_from(party, body)) + after <= now;
+        let is_due = match is_away {
+            true => last_seen == Some(now),
+            false => last_missed == Some(now) && rule.after.is_some_and(|after| is_missing(after.ticks(self.scenario.clock))),
+        };
+        let (standing, changes) = (&mut self.activity.standings[idx], asks || is_due);
+        standing.is_away ^= changes;
+        standing.next_request = (!changes).then_some(next_request);
+        asks
+    }
+
     /// Returns the day on which a member asks to change the status that it has now.
-    fn draw_request(&self, party: PartyId, body: BodyId, rule: &Inactivity, is_inactive: bool) -> Tick {
-        let rate = if is_inactive { rule.returns } else { rule.asks };
+    fn draw_request(&self, party: PartyId, body: BodyId, rule: &Inactivity, is_away: bool) -> Tick {
+        let rate = if is_away { rule.returns } else { rule.asks };
         let Some(rate) = rate.filter(|rate| rate.count > 0.0) else { return Tick::NEVER };
         let subject = self.scenario.bodies[body.idx()].key.nth(self.now.0.into());
         let wait =

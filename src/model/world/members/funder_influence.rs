@@ -9,7 +9,7 @@ use crate::scenario::Tranches;
 use crate::world::features::leans_towards_funders;
 use crate::world::{Funder, World};
 use folkmoot_base::rules::exit;
-use folkmoot_base::units::{Money, Point, VersionId, moved};
+use folkmoot_base::units::{Money, Point, Ticks, VersionId, moved};
 
 /// Where the leaders' wishes are drawn to: `(1 - weight) * own + pull`.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -103,7 +103,9 @@ impl World<'_> {
         let days = f64::from(self.now.0) * self.days_per_tick;
         let daily = (self.treasury.spent() + self.treasury.diverted()).major() / days.max(1.0);
         let income = organisation.treasury.income.map_or(0.0, |income| income.amount.major() * horizon / income.every.in_days());
-        let coming = self.treasury.at_hand().major() + promised + income;
+        let dues =
+            self.dues_between(self.now + Ticks(1), self.now + Ticks(((horizon / self.days_per_tick) as u32).min(u32::MAX / 2)));
+        let coming = self.treasury.at_hand().major() + promised + income + dues;
         let (planned, mut is_dependent) = (coming.min(daily * horizon), false);
         for (dependency, payout) in dependency.iter_mut().zip(&self.funder_influence.payouts) {
             let left = coming - (*dependency + payout);

@@ -1,4 +1,4 @@
-//! The money that can be spent now, and the money that is still to come. Only metrics ask; both are read between two ticks.
+//! The money that can be spent now, and the money that is still to come.
 
 use crate::scenario::Tranches;
 use crate::world::{Funder, World};
@@ -20,15 +20,15 @@ impl World<'_> {
         Money(self.treasury.free().0.saturating_sub(reserve.0)) + self.treasury.budgeted()
     }
 
-    /// Returns the next payment of regular income, and all further tranches of the funders who would pay one today, in major units.
+    /// Returns the next payment of income and of dues, and all further tranches of the funders who would pay one today, in major units.
     pub(crate) fn expected_payments(&self) -> f64 {
         let is_willing = |funder: &&Funder| {
             let (party, group) = (funder.party, &self.scenario.groups[self.parties.group[funder.party.idx()].idx()]);
             !self.parties.on_notice[party.idx()] && self.satisfaction_terms(party).level() >= group.renewal
         };
-        let due = |funder: &Funder| self.tranches_before(funder, Tick::NEVER);
+        let due = |funder: &Funder| self.tranches_between(funder, self.now, Tick::NEVER);
         let tranches: f64 = self.treasury.funders().iter().filter(|funder| due(funder) > 0.0).filter(is_willing).map(due).sum();
-        tranches + self.scenario.organisation.treasury.income.map_or(0.0, |income| income.amount.major())
+        tranches + self.next_dues() + self.scenario.organisation.treasury.income.map_or(0.0, |income| income.amount.major())
     }
 
     /// Returns the outlook until the end of the run; `None` if there is no funder, or the one with the largest pledge has left.
@@ -38,25 +38,32 @@ impl World<'_> {
         if !self.parties.active[largest.party.idx()] {
             return None;
         }
-        let end = Tick(self.scenario.horizon.0);
-        let tranches: f64 = funders.iter().map(|funder| self.tranches_before(funder, end)).sum();
-        let income = self.scenario.organisation.treasury.income.map_or(0.0, |income| {
-            let every = income.every.ticks(self.scenario.clock).0.max(1);
-            income.amount.major() * f64::from(end.0.div_ceil(every).saturating_sub(self.now.0.div_ceil(every)))
-        });
         Some(FundingOutlook {
-            available: self.spendable_money().major() + tranches + income,
-            at_risk: self.payout_if_leaving(row).major() + self.tranches_before(largest, end),
+            available: self.spendable_money().major() + self.money_due_from(self.now),
+            at_risk: self.payout_if_leaving(row).major()
+                + self.tranches_between(largest, self.now, Tick(self.scenario.horizon.0)),
         })
     }
 
-    /// Returns what a funder is still to pay before `end`, in major units. A tranche that it has withheld is not owed.
-    fn tranches_before(&self, funder: &Funder, end: Tick) -> f64 {
+    /// Returns the tranches, income and dues that fall due from a tick on until the run ends, in major units. Newcomers count once
+    /// they have joined.
+    pub(in crate::world) fn money_due_from(&self, from: Tick) -> f64 {
+        let end = Tick(self.scenario.horizon.0);
+        let tranches: f64 = self.treasury.funders().iter().map(|funder| self.tranches_between(funder, from, end)).sum();
+        let income = self.scenario.organisation.treasury.income.map_or(0.0, |income| {
+            let every = income.every.ticks(self.scenario.clock).0.max(1);
+            income.amount.major() * f64::from(end.0.div_ceil(every).saturating_sub(from.0.div_ceil(every)))
+        });
+        tranches + income + self.dues_between(from, end)
+    }
+
+    /// Returns what a funder is to pay from `from` on and before `end`, in major units. A tranche that it has withheld is not owed.
+    fn tranches_between(&self, funder: &Funder, from: Tick, end: Tick) -> f64 {
         let party = funder.party;
         let tranches = self.scenario.groups[self.parties.group[party.idx()].idx()].tranches;
         let Some(Tranches { count, every }) = tranches.filter(|_| self.parties.active[party.idx()]) else { return 0.0 };
         let (every, joined) = (every.ticks(self.scenario.clock).0.max(1), self.joined_at(party));
         let n_before = |tick: Tick| tick.since(joined).0.div_ceil(every).min(count);
-        funder.pledged.major() / f64::from(count) * f64::from(n_before(end).saturating_sub(n_before(self.now)))
+        funder.pledged.major() / f64::from(count) * f64::from(n_before(end).saturating_sub(n_before(from)))
     }
 }

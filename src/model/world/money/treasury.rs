@@ -229,7 +229,7 @@ impl Treasury {
         &self.funders
     }
 
-    /// All money ever paid in, regular income included.
+    /// All money ever paid in, regular income and dues included.
     pub fn paid_in(&self) -> Money {
         self.paid_in
     }

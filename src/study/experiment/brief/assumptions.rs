@@ -221,9 +221,9 @@ const MAX_SMALL_GROUP_SIZE: u32 = 5;
 /// How many are dishonest, under every rule set that has such people: each number of a small group, else half and twice as many.
 fn insider_count_question(scenarios: &[Scenario]) -> Option<Assumption> {
     let insiders = |scenario: &Scenario| {
-        let (group, seats) = scenario.organisation.adversary.as_ref()?.insiders;
+        let ((name, size), (_, seats)) = (scenario.insider_pool()?, scenario.organisation.adversary.as_ref()?.insiders);
         // An adversary without seats has only those who join for it.
-        (seats > 0).then(|| (scenario.people(group.idx()), scenario.groups[group.idx()].count, seats))
+        (seats > 0).then_some((name, size, seats))
     };
     let all: Vec<(String, u32, u32)> = scenarios.iter().filter_map(insiders).collect();
     let (name, count, seats) = all.first()?.clone();

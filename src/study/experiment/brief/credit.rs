@@ -4,7 +4,7 @@
 use super::row::Row;
 use folkmoot_base::dice::Distribution;
 use folkmoot_base::rules::Exit;
-use folkmoot_model::scenario::{Group, Income, Pays, Scenario, Tranches};
+use folkmoot_model::scenario::{Dues, Group, Income, Pays, Scenario, Tranches};
 
 /// Meetings hardly ever reach their quorum if more than this share of them miss it.
 const MAX_MISSED_QUORUM_SHARE: f64 = 0.75;
@@ -49,7 +49,7 @@ pub fn hardly_ever_has_quorum(missed_share: Option<f64>) -> bool {
 pub(crate) struct Funding {
     pledges: Vec<Pledges>,
     /// Those of each version of the rules, without repeats.
-    terms: Vec<(Exit, Option<Income>)>,
+    terms: Vec<(Exit, Option<Income>, Vec<Dues>)>,
     /// The ideas per day and their cost, of each stream that pays for work or purchases.
     requests: Vec<(f64, Distribution)>,
 }
@@ -71,8 +71,10 @@ impl Funding {
         };
         let mut pledges = Vec::from_iter(scenario.groups.iter().filter(gives).map(pledges));
         pledges.sort_by(|one, other| one.each.median().total_cmp(&other.each.median()).then(one.count.cmp(&other.count)));
-        let versions = scenario.all_versions().map(|(.., rules)| &rules.organisation);
-        let mut terms = Vec::from_iter(versions.map(|organisation| (organisation.exit, organisation.treasury.income)));
+        let mut terms = Vec::from_iter(scenario.all_versions().map(|(.., rules)| {
+            let dues = rules.groups.iter().filter_map(|group| group.dues).collect();
+            (rules.organisation.exit, rules.organisation.treasury.income, dues)
+        }));
         terms.dedup();
         let paying = scenario.sources.iter().filter(|it| it.per_day > 0.0 && matches!(it.pays, Pays::Work(_) | Pays::AtOnce));
         let mut requests = Vec::from_iter(paying.map(|source| (source.per_day, source.cost)));

@@ -78,7 +78,7 @@ pub const QUESTIONS: &[Question] = &[
     member("How risky are the ideas?", "ideas are {}", ["half as risky", "twice as risky"],
         &["cells.*.work.risk*", "proposals.*.risk*", "adversary.risk*"]),
     for_board("How much money is there?", "there is {} money", MUCH,
-        &["people.*.pledge*", "cells.*.people.pledge*", "treasury.income.amount"]),
+        &["people.*.pledge*", "cells.*.people.pledge*", "treasury.income.amount", "people.*.dues.amount"]),
     member("In how many instalments do people pay?", "people pay in {} instalments", MANY,
         &["people.*.tranches.count", "cells.*.people.tranches.count"]),
     member("How much time lies between instalments?", "instalments lie {} apart", ["half as far", "twice as far"],
@@ -173,6 +173,10 @@ pub const QUESTIONS: &[Question] = &[
         &["bodies.*.inactive.asks"]),
     member("How soon do inactive members ask to return?", "inactive members ask to return {}", SPEED_ANSWERS,
         &["bodies.*.inactive.returns"]),
+    member("How often do members stop paying their dues?", "members stop paying their dues {}", RATES,
+        &["people.*.dues.arrears"]),
+    member("How long does it take until arrears are paid?", "paying up arrears takes {}", DURATIONS,
+        &["people.*.dues.paid_up_after"]),
     member("How many requests are emergencies?", "{} requests are emergencies", MANY,
         &["decisions.*.urgent.share"]),
     member("How often is an optional step taken?", "an optional step is taken {}", RATES,
@@ -189,12 +193,13 @@ pub const QUESTIONS: &[Question] = &[
 
 /// What somebody who knows the organisation can look up, and does not assume: its rules, and how many people there are. Only attendance,
 /// the checks of instalments, and the chances, shocks and survey responses of changes in these tables have to be guessed.
-pub const KNOWN_PATHS: [&str; 25] = [
+pub const KNOWN_PATHS: [&str; 26] = [
     "changes*",
     "people.*.in_kind*",
     "cells.*.people.in_kind*",
     "treasury.reserve",
     "treasury.income.every",
+    "people.*.dues.every",
     "sanctions.suspend",
     "audit.every",
     "audit.share",

@@ -12,7 +12,7 @@ const CLUB: &str = "schema = 1\nquestion = '?'\nhorizon = '2 years'
 fn drafted(edits: &[(&str, &str)]) -> Vec<String> {
     let edits: Vec<_> = edits.iter().map(|(path, value)| ((*path).to_owned(), (*value).to_owned())).collect();
     let (scenario, _) = Scenario::parse_with("club", CLUB, &edits).unwrap();
-    let drafts = draft(&scenario, &InsidersFile { group: "office".to_owned(), seats: 1, pick: None });
+    let drafts = draft(&scenario, &InsidersFile { group: "office".to_owned(), seats: 1, ..InsidersFile::default() });
     for draft in &drafts {
         assert!(draft.apply_to_scenario(&scenario).is_some(), "{draft:?}");
     }

@@ -29,7 +29,7 @@ impl Space {
         let mut fields: BTreeMap<_, Vec<Plan>> = BTreeMap::new();
         for surface in &self.surfaces {
             let Some(authority) = surface.sole_authority else { continue };
-            let field = fields.entry((&surface.kind, authority.signs.then_some(&surface.group))).or_default();
+            let field = fields.entry((&surface.kind, authority.signs.then_some((&surface.group, &surface.office)))).or_default();
             field.extend(self.lone_thefts(surface, authority.cost));
         }
         fields.into_values().collect()

@@ -32,9 +32,8 @@ impl Treasury {
         }
     }
 
-    /// Regular income arrives.
+    /// Regular income or dues arrive.
     pub(in crate::world) fn receive_income(&mut self, amount: Money) {
-        self.has_other_money = true;
         self.paid_in += amount;
         self.credit_remaining_funders(amount);
     }
@@ -62,8 +61,8 @@ impl Treasury {
         amount
     }
 
-    /// Funders will come later, so money limits what is done from the start.
-    pub(in crate::world) fn expect_funders(&mut self) {
+    /// Money will come in later, so money limits what is done from the start.
+    pub(in crate::world) fn expect_money(&mut self) {
         self.has_other_money = true;
     }
 
