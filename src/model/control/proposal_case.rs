@@ -264,7 +264,9 @@ impl<'w> ProposalCase<'w> {
 
     /// Recused groups do not judge; of a body that is drawn, only those with a seat in the stage do.
     pub fn able_to_judge(&self, id: StageId, mut members: Vec<PartyId>, seats: &[(PartyId, Seat)]) -> Vec<PartyId> {
-        members.retain(|party| !self.route[id.idx()].recused_groups.contains(&self.world.parties().group()[party.idx()]));
+        // The stand-in of an elected seat is in no group.
+        let group_of = |party: &PartyId| self.world.parties().group().get(party.idx());
+        members.retain(|party| group_of(party).is_none_or(|group| !self.route[id.idx()].recused_groups.contains(group)));
         if self.judging_body(id).is_some_and(|body| self.scenario.bodies[body.idx()].drawn.is_some()) {
             members.retain(|party| seats.binary_search_by_key(party, |(holder, _)| *holder).is_ok());
         }

@@ -97,7 +97,11 @@ impl<'c> Request<'c> {
         let (case, stage) = (self.case, &self.case.route[id.idx()]);
         let mut seats = self.seats(id);
         let mut judges = case.judging_body(id).map(|body| case.able_to_judge(id, self.players(body), &seats));
-        judges.iter_mut().for_each(|judges| judges.retain(|party| Some(*party) != proposer));
+        let places = case.judging_body(id).and_then(|body| self.stand_ins.places(body)).unwrap_or_default();
+        let recused =
+            places.iter().filter(|place| stage.recused_groups.contains(&case.world.parties().group()[place.member.idx()]));
+        let stands_aside = |party: PartyId| Some(party) == proposer || recused.clone().any(|place| place.player == party);
+        judges.iter_mut().for_each(|judges| judges.retain(|party| !stands_aside(*party)));
         let has_say = |party: PartyId| !stage.recuses_proposer || Some(party) != proposer;
         let was_staffed = !seats.is_empty();
         seats.retain(|(party, _)| has_say(*party));
