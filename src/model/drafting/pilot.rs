@@ -120,7 +120,7 @@ impl Pilot {
                 let is_dry = sim.events().iter().any(|event| match *event {
                     // A round lets lapse what it has no money for.
                     Event::Decided(proposal, Outcome::Lapsed) => {
-                        is_short && world.proposals().cost()[proposal.idx()] > world.treasury().free()
+                        is_short && world.proposals().cost()[proposal.idx()] >= world.treasury().free()
                     }
                     Event::Decided(proposal, Outcome::Unfunded) => !is_limited(proposal),
                     _ => false,
@@ -153,6 +153,13 @@ impl Observations {
         self.stages.keys().any(|key| (key.0, key.1) == (kind, stage))
     }
 
+    fn record_stop(&mut self, control: SpendingControl) {
+        match self.stopped.iter_mut().find(|(known, _)| *known == control) {
+            Some((_, n_stopped)) => *n_stopped += 1,
+            None => self.stopped.push((control, 1)),
+        }
+    }
+
     fn record_tick(&mut self, world: &World, open: &mut BTreeMap<ProposalId, ProposalReaders>) {
         let venue = |proposal, id| StageContext::of(world, proposal, id);
         self.n_ticks += 1;
@@ -161,14 +168,13 @@ impl Observations {
             match *event {
                 Event::Read(party, proposal) => open.entry(proposal).or_default().readers.push(party),
                 Event::Drawn(party, proposal) => open.entry(proposal).or_default().panel_members.push(party),
-                Event::Decided(proposal, _) => {
+                Event::Decided(proposal, outcome) => {
                     open.remove(&proposal);
+                    let wallet = (outcome == Outcome::Rejected).then(|| short_wallet(world, proposal)).flatten();
+                    wallet.into_iter().for_each(|body| self.record_stop(SpendingControl::Wallet(body)));
                     *self.n_decided.entry(world.proposals().source()[proposal.idx()]).or_default() += 1;
                 }
-                Event::OverLimit(_, control) => match self.stopped.iter_mut().find(|(known, _)| *known == control) {
-                    Some((_, n_stopped)) => *n_stopped += 1,
-                    None => self.stopped.push((control, 1)),
-                },
+                Event::OverLimit(_, control) => self.record_stop(control),
                 Event::StageOpened(proposal, id) => {
                     let (venue, seats, known) = (venue(proposal, id), world.seats(), open.entry(proposal).or_default());
                     known.opened_at = world.now();
@@ -192,6 +198,15 @@ impl Observations {
             }
         }
     }
+}
+
+/// Returns the body whose wallet a proposal that was rejected today would have emptied or overdrawn. Members refuse such requests, so
+/// that the wallet itself seldom stops one.
+fn short_wallet(world: &World, proposal: ProposalId) -> Option<BodyId> {
+    let (rules, table) = (world.rules(), world.proposals());
+    let body = rules.wallet_of(&rules.sources[table.source()[proposal.idx()].idx()])?;
+    let is_over_limit = world.events().iter().any(|event| matches!(event, Event::OverLimit(over, _) if *over == proposal));
+    (!is_over_limit && table.cost()[proposal.idx()] > world.treasury().wallet_of(body)).then_some(body)
 }
 
 impl StageSample {
