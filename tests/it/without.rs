@@ -70,7 +70,7 @@ fn a_rule_that_is_not_there_is_a_wrong_request() {
     refused(
         &place.folkmoot(&["check", "small.toml", "--set", "without=people.core"]),
         &expect![[r#"
-            error: expected a rule that can be removed, found `people.core`, without which the scenario is invalid: expected a table, found `none`
+            error: expected a rule that can be removed, found `people.core`, without which the scenario is invalid: there is no group `core` any more, but `constituents.5` still uses it
               --> without
             hint: name a whole part, such as a stage of a route: `without = "decisions.operational.route.review"`
         "#]],
