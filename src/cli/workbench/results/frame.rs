@@ -37,7 +37,9 @@ pub fn frame(pair: &Pair, trials: &Trials) -> Value {
     let differing = findings.0.iter().filter(|it| it.is_significant && it.size().abs() > MIN_FURTHER_ROW_SIZE).map(|it| it.row);
     let is_common = |row: &Row| (0..2).any(|set| trials.typical(set, *row) >= Some(trials.matters(*row)));
     let failures = [Row::RunsOut, Row::Quorum].into_iter().filter(|row| trials.is_for_pages(*row)).filter(is_common);
-    let rows = distinct(USUAL_ROWS.into_iter().filter(has_value).chain(failures).chain(differing).chain(leading.clone()));
+    // Without funders, nobody is counted among those who leave.
+    let is_usual = |row: &Row| has_value(row) && (*row != Row::Shortfall || has_value(&Row::Left));
+    let rows = distinct(USUAL_ROWS.into_iter().filter(is_usual).chain(failures).chain(differing).chain(leading.clone()));
     // The room must see a clear change in the value delivered, whatever else changes.
     let value = findings.get(Row::Value).filter(|it| it.is_significant && it.size().abs() > 1.0).map(|it| it.row);
     let presented = distinct(
