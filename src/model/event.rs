@@ -214,7 +214,7 @@ pub enum Event {
     Suspended(PartyId),
     /// A party's suspension ended.
     Reinstated(PartyId),
-    /// The motion to dismiss a party failed.
+    /// The motion to dismiss a party failed, or that to suspend it where there is no other.
     Cleared(PartyId),
     /// A party was removed from a body.
     Removed(PartyId, BodyId),

@@ -139,12 +139,15 @@ fn route_qualifiers(scenario: &Scenario, route: &RoutePower) -> String {
 
 fn route_heading(scenario: &Scenario, route: &RoutePower) -> String {
     let kind = scenario.called(&route.kind);
+    let is_named = |stream: &str| route.motion.as_ref().is_some_and(|motion| motion.name.starts_with(stream));
     let what = match route.motion.as_ref().map(|motion| &motion.removal_from) {
         None => kind + &route_qualifiers(scenario, route),
         Some(None) if route.motion.as_ref().is_some_and(|motion| motion.is_amendment) => {
             let team = route.team.as_ref().map_or_else(String::new, |team| format!(", from {}", scenario.called(team)));
             format!("{kind}, motion to change the rules{team}")
         }
+        Some(None) if is_named("suspension") => format!("{kind}, motion to suspend a member"),
+        Some(None) if is_named("reinstatement") => format!("{kind}, motion to reinstate a member"),
         Some(None) => format!("{kind}, motion to dismiss a member"),
         Some(Some(body)) => format!("{kind}, motion to remove a member of {}", scenario.called(body)),
     };

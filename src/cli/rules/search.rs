@@ -44,6 +44,7 @@ const SYNONYMS: &[(&str, &[&str])] = &[
     ("casting vote, tie break, tie", &["STAGE.vote.casting_vote", "STAGE.vote.majority"]),
     ("dismiss, dismissal, fire, sack", &["sanctions.dismiss", "bodies.*.removal", "prices.dismissal"]),
     ("suspend, suspension, freeze", &["sanctions.suspend"]),
+    ("reinstate, reinstatement", &["sanctions.suspend.reinstate"]),
     ("sanction, punishment, discipline, ban", &["sanctions", "decisions.*.bars_thieves"]),
     ("clawback, recovery, restitution", &["sanctions.recover"]),
     ("audit, auditor, inspection", &["audit", "adversary.discovery"]),

@@ -93,7 +93,7 @@ pub struct Procedure {
     pub largest_payment: Option<(Money, SpendingControl)>,
 }
 
-/// A motion to dismiss a member, to remove one from a body, or to change the rules.
+/// A motion to dismiss, suspend or reinstate a member, to remove one from a body, or to change the rules.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Motion {
     /// The body from which the accused is removed; `None` for any other motion.

@@ -1,7 +1,7 @@
 //! Builds the game of one proposal or motion: who has a say in each stage, and who stands aside.
 
 use super::{ABOVE_LIMIT, Coalitions, Control, CostBand, Motion, NO_MEMBERS, Procedure, bands};
-use crate::scenario::{Approvers, BenefitsFrom, Scenario, Source, SpendingControl};
+use crate::scenario::{Approvers, BenefitsFrom, CaseMotion, Sanctions, Scenario, Source, SpendingControl};
 use crate::world::World;
 use folkmoot_base::power::{Acts, Assembly, Compound, Participants, Seat, Seating};
 use folkmoot_base::rules::election::{Ballot, Election};
@@ -136,7 +136,9 @@ impl<'w> ProposalCase<'w> {
 
     /// The accused of a motion, if its seats are vacant while the motion is decided.
     fn suspended(&self) -> Option<PartyId> {
-        let suspends = self.scenario.organisation.sanctions.as_ref().is_some_and(|sanctions| sanctions.suspend.is_some());
+        let is_appeal = self.scenario.case_motion_of(self.proposal_source) == Some(CaseMotion::Reinstatement);
+        let at_once = |sanctions: &Sanctions| sanctions.suspend.is_some() && sanctions.suspension.proposed.is_none();
+        let suspends = is_appeal || self.scenario.organisation.sanctions.as_ref().is_some_and(at_once);
         self.absent.filter(|_| suspends && self.source().is_motion && self.removal_from().is_none())
     }
 

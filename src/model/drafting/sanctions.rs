@@ -4,7 +4,7 @@ use super::stage_context::StageContext;
 use super::unused_stages::ways;
 use super::{body_path, length};
 use crate::control::motion_against;
-use crate::scenario::{Audit, Dismissal, Sanctions, Scenario, Source, Trigger};
+use crate::scenario::{Audit, CaseMotion, Dismissal, Sanctions, Scenario, Source, Timing, Trigger};
 use crate::world::World;
 use folkmoot_base::rules::route::{self, Ending, Step};
 use folkmoot_base::rules::{Asks, Defect, Flaw};
@@ -30,10 +30,13 @@ pub fn defects(world: &World) -> Vec<Defect> {
         }
         Some(Dismissal::Proposed(source)) => {
             found.extend(short_suspension_defect(scenario, sanctions, &scenario.sources[source.idx()]));
-            found.extend(own_judges_defect(world, source));
+            found.extend(own_judges_defect(world, source, CaseMotion::Dismissal));
         }
         Some(Dismissal::AtOnce) | None => {}
     }
+    found.extend(sanctions.suspension.proposed.and_then(|source| own_judges_defect(world, source, CaseMotion::Suspension)));
+    found.extend(late_appeal_defect(scenario, sanctions));
+    found.extend(overtaken_suspension_defect(scenario, sanctions));
     found.extend(StageContext::staffed(scenario).iter().filter_map(|venue| emptied_window_defect(venue, sanctions)));
     found.extend(StageContext::staffed(scenario).iter().filter_map(|venue| vacant_seat_defect(venue, sanctions)));
     found
@@ -99,12 +102,36 @@ fn idle_sanction_defects(scenario: &Scenario, sanctions: &Sanctions) -> Vec<Defe
 
 /// A suspension ends in the morning and a verdict takes effect in the evening, so that an equal length is too short.
 fn short_suspension_defect(scenario: &Scenario, sanctions: &Sanctions, source: &Source) -> Option<Defect> {
-    let (suspend, timing) = (sanctions.suspend?, scenario.timing(&scenario.kinds[source.kind.idx()], Money(0), &[source.body]));
+    let suspend = sanctions.suspend.filter(|_| sanctions.suspension.proposed.is_none());
+    let (suspend, timing) = (suspend?, scenario.timing(&scenario.kinds[source.kind.idx()], Money(0), &[source.body]));
     let verdict = timing.worst.ok().or(timing.best).filter(|verdict| *verdict >= suspend.ticks(scenario.clock))?;
     let [takes, enough] = [0, 1].map(|more| length(scenario, u64::from(verdict.0) + more));
     let message =
         format!("a suspension of {suspend} can end before the verdict, which may take {takes}: the accused is then paid again");
-    Some(Defect::new(Flaw::UnsafeSanction, "sanctions.suspend", message, format!("write `suspend = \"{enough}\"`, or more")))
+    let key = if sanctions.suspension == Default::default() { "suspend" } else { "for" };
+    Some(Defect::new(Flaw::UnsafeSanction, "sanctions.suspend", message, format!("write `{key} = \"{enough}\"`, or more")))
+}
+
+fn motion_timing(scenario: &Scenario, source: SourceId) -> Timing {
+    let source = &scenario.sources[source.idx()];
+    scenario.timing(&scenario.kinds[source.kind.idx()], Money(0), &[source.body])
+}
+
+/// A motion to reinstate that cannot pass before the suspension has run out.
+fn late_appeal_defect(scenario: &Scenario, sanctions: &Sanctions) -> Option<Defect> {
+    let (suspend, timing) = (sanctions.suspend?, motion_timing(scenario, sanctions.suspension.reinstate?));
+    let takes = length(scenario, timing.best.filter(|best| *best >= suspend.ticks(scenario.clock))?.0.into());
+    let message = format!("nobody is ever reinstated early: the motion takes at least {takes}, and a suspension lasts {suspend}");
+    Some(Defect::new(Flaw::IdleControl, CaseMotion::Reinstatement.path(), message, "name a faster `kind`, or remove `reinstate`"))
+}
+
+/// A motion to suspend that is decided together with the motion to dismiss, whose verdict closes the case.
+fn overtaken_suspension_defect(scenario: &Scenario, sanctions: &Sanctions) -> Option<Defect> {
+    let Some(Dismissal::Proposed(dismissal)) = sanctions.dismiss else { return None };
+    let [one, other] = [sanctions.suspension.proposed?, dismissal].map(|source| scenario.sources[source.idx()].kind);
+    let message = "a suspension has little effect: it takes the same route as the dismissal, and ends with that verdict";
+    let hint = "name a faster `kind` for the suspension, or remove `proposed`";
+    (one == other).then(|| Defect::new(Flaw::IdleControl, CaseMotion::Suspension.path(), message, hint))
 }
 
 /// Whether members of a group propose payments.
@@ -117,8 +144,8 @@ fn spends(scenario: &Scenario, group: GroupId) -> bool {
     is_inside || honest.any(|source| scenario.bodies[source.body.idx()].groups.contains(&group))
 }
 
-/// A team that spends money, and whose other members can keep one of them from being dismissed.
-fn own_judges_defect(world: &World, source: SourceId) -> Option<Defect> {
+/// A team that spends money, and whose other members can keep one of them from being dismissed or suspended.
+fn own_judges_defect(world: &World, source: SourceId, aim: CaseMotion) -> Option<Defect> {
     let scenario = world.scenario();
     let shields = |at: &usize| {
         let group = &scenario.groups[*at];
@@ -128,9 +155,9 @@ fn own_judges_defect(world: &World, source: SourceId) -> Option<Defect> {
     };
     // Where there is only one group, nobody else could judge.
     let name = &scenario.groups[(0..scenario.groups.len()).find(shields).filter(|_| scenario.groups.len() > 1)?].name;
-    let message = format!("`{name}` judges its own members: the colleagues of an accused member can prevent the dismissal");
+    let message = format!("`{name}` judges its own members: the colleagues of an accused member can prevent the {}", aim.noun());
     let hint = format!("name a `kind` whose route is decided by a body in which `{name}` cannot block");
-    Some(Defect::new(Flaw::UnsafeSanction, "sanctions.dismiss.proposed.kind", message, hint))
+    Some(Defect::new(Flaw::UnsafeSanction, format!("{}.kind", aim.path()), message, hint))
 }
 
 /// A stage that silence passes, held by one team whose members can all be charged.
@@ -181,7 +208,7 @@ fn undecided_motion_defect(scenario: &Scenario, id: SourceId) -> Option<Defect> 
     let path = match (body, scenario.change_moved_by(id)) {
         (Some(body), _) => body_path(body, "removal.kind"),
         (None, Some(change)) => format!("changes.{}.proposed.kind", change.name),
-        (None, None) => "sanctions.dismiss.proposed.kind".to_owned(),
+        (None, None) => format!("{}.kind", scenario.case_motion_of(id)?.path()),
     };
     let message = format!("nobody decides on these motions: they cost nothing, and `{}` asks nobody at that cost", kind.name);
     let hint = "name a `kind` with a stage that has no `cost_above`, or add such a kind for motions";

@@ -1,36 +1,102 @@
-//! Sanctions, audits and instalments. A run reads the same tables as the file has, with names replaced by ids.
+//! Sanctions, audits and instalments. A run reads the tables of the file, with names replaced by ids.
 
+use super::Scenario;
 use super::file::default_percent;
+use super::sanctions_file::SanctionsFile;
 use folkmoot_base::units::{Money, Ratio, SourceId};
 use folkmoot_base::written::{Length, Rate};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 /// What happens to a member who is found to have stolen, or is accused of it.
-#[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
-#[serde(deny_unknown_fields, bound(deserialize = "P: Deserialize<'de>"))]
-#[schemars(rename = "SanctionsFile", bound = "P: JsonSchema + Serialize")]
+#[derive(Clone, Debug, PartialEq, Deserialize, Serialize)]
+#[serde(from = "SanctionsFile<P>", into = "SanctionsFile<P>")]
+#[serde(bound(deserialize = "P: Deserialize<'de>", serialize = "P: Serialize + Clone"))]
 pub struct Sanctions<P = SourceId> {
-    /// What opens a case against a proposer. Default: `["discovery"]`.
-    #[serde(default = "default_triggers")]
+    /// What opens a case against a proposer.
     pub on: Vec<Trigger>,
-    /// Longest suspension, above 0. It begins when the case opens and ends with the verdict. A suspended member holds no seat and
-    /// does no work, and that member's proposals and instalments are not paid. Absent: no suspension.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    /// Longest suspension; `None` if nobody is suspended.
     pub suspend: Option<Length>,
-    /// How the accused is dismissed. Absent: nobody is dismissed.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    /// How the accused is dismissed; `None` if nobody is.
     pub dismiss: Option<Dismissal<P>>,
-    /// Probability that a discovery also opens a case against each other insider, 0 to 1; a tenth of it for each honest member
-    /// who voted for the theft. Default: 50%, assumed.
-    #[serde(default = "default_percent::<50>")]
+    /// Probability that a discovery also opens a case against each other insider.
     pub inquiry: Ratio,
-    /// Recovery of stolen money after a discovery. Absent: none.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    /// Recovery of stolen money after a discovery.
     pub recover: Option<Recovery>,
-    /// Complaints of misconduct other than theft, each of which opens a case against a member. Absent: none.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    /// Complaints of misconduct other than theft, each of which opens a case against a member.
     pub complaints: Option<Complaints>,
+    /// How a suspension begins and is lifted.
+    pub suspension: SuspensionProcedure<P>,
+}
+
+/// How a suspension begins and is lifted. By default it begins when the case opens, and nobody lifts it.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct SuspensionProcedure<P = SourceId> {
+    /// The motion that must pass first.
+    pub proposed: Option<P>,
+    /// The most suspensions that begin within any period of a length.
+    pub at_most: Option<Rate>,
+    /// The motion that ends a suspension early.
+    pub reinstate: Option<P>,
+}
+
+impl<P> Default for SuspensionProcedure<P> {
+    fn default() -> Self {
+        SuspensionProcedure { proposed: None, at_most: None, reinstate: None }
+    }
+}
+
+/// What a motion in a case would do to the accused.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum CaseMotion {
+    Dismissal,
+    Suspension,
+    Reinstatement,
+}
+
+impl CaseMotion {
+    /// Returns the path of the key that says who brings and decides it.
+    pub fn path(self) -> &'static str {
+        match self {
+            CaseMotion::Dismissal => "sanctions.dismiss.proposed",
+            CaseMotion::Suspension => "sanctions.suspend.proposed",
+            CaseMotion::Reinstatement => "sanctions.suspend.reinstate",
+        }
+    }
+
+    /// Returns its name, which is also that of its stream.
+    pub fn noun(self) -> &'static str {
+        match self {
+            CaseMotion::Dismissal => "dismissal",
+            CaseMotion::Suspension => "suspension",
+            CaseMotion::Reinstatement => "reinstatement",
+        }
+    }
+}
+
+impl<P> Sanctions<P> {
+    /// Returns the motions that a case can bring.
+    pub(crate) fn motions(&self) -> impl Iterator<Item = (CaseMotion, &P)> {
+        let dismissal = match &self.dismiss {
+            Some(Dismissal::Proposed(motion)) => Some(motion),
+            Some(Dismissal::AtOnce) | None => None,
+        };
+        let all = [
+            (CaseMotion::Dismissal, dismissal),
+            (CaseMotion::Suspension, self.suspension.proposed.as_ref()),
+            (CaseMotion::Reinstatement, self.suspension.reinstate.as_ref()),
+        ];
+        all.into_iter().filter_map(|(aim, motion)| Some((aim, motion?)))
+    }
+}
+
+impl Scenario {
+    /// Returns what the motions of a stream would do in a case; `None` for any other stream.
+    pub(crate) fn case_motion_of(&self, source: SourceId) -> Option<CaseMotion> {
+        let source = Some(&self.sources[source.idx()]).filter(|source| source.is_motion)?;
+        let is_named = |aim: &CaseMotion| source.name.trim_end_matches(|c: char| c == '_' || c.is_ascii_digit()) == aim.noun();
+        [CaseMotion::Dismissal, CaseMotion::Suspension, CaseMotion::Reinstatement].into_iter().find(is_named)
+    }
 }
 
 /// Complaints against a member on any ground but theft, such as neglect of duty. The misconduct itself has no cost in the model.
@@ -129,8 +195,4 @@ pub struct Instalments {
     /// diverted share. A check takes `hours.reading`. Default: 50%, assumed.
     #[serde(default = "default_percent::<50>")]
     pub checked: Ratio,
-}
-
-fn default_triggers() -> Vec<Trigger> {
-    vec![Trigger::Discovery]
 }

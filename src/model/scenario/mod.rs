@@ -30,6 +30,7 @@ mod register;
 pub mod report;
 mod resolve;
 pub(crate) mod result_tables;
+mod sanctions_file;
 mod shared_defaults;
 mod spending;
 mod syntax;
@@ -39,7 +40,10 @@ mod versions;
 mod organisation;
 
 pub use crate::edits::{ChangeSet, Edits};
-pub use accountability::{Audit, Complaints, Dismissal, Instalments, ProposedFile, Recovery, Sanctions, Trigger};
+pub(crate) use accountability::CaseMotion;
+pub use accountability::{
+    Audit, Complaints, Dismissal, Instalments, ProposedFile, Recovery, Sanctions, SuspensionProcedure, Trigger,
+};
 pub use calendar::{Dates, DayOfYear, PerCalendar};
 pub use catalogue::{CATALOGUE, PLACEHOLDERS, Term, inline};
 pub use changes::{Among, Bounds, Change, Conditions, Effect, Headcount, Movement, Pending, Recent, Survey};

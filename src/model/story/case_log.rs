@@ -13,7 +13,7 @@ pub(super) struct CaseLog {
     charges: BTreeMap<PartyId, ProposalId>,
     /// By member, its theft that was discovered last.
     thefts: BTreeMap<PartyId, ProposalId>,
-    /// By member and body, the latest motion to remove it; without a body, the motion to dismiss it.
+    /// By member and body, the latest motion to remove it; without a body, the motion in its case that was last brought or decided.
     motions: BTreeMap<(PartyId, Option<BodyId>), ProposalId>,
     /// By motion, the proposal that gave rise to it.
     origins: BTreeMap<ProposalId, ProposalId>,
@@ -39,6 +39,10 @@ impl CaseLog {
             }
             Event::Complaint(party, Some(_)) => _ = self.thefts.remove(&party),
             Event::Submitted(proposal) => self.record_motion(world, proposal),
+            Event::Decided(motion, _) if accused(world, motion).is_some() && !world.events().contains(&Event::Voided(motion)) => {
+                let accused = world.proposals().subject()[motion.idx()].and_then(Subject::case_against);
+                self.motions.extend(accused.map(|party| ((party, None), motion)));
+            }
             Event::Suspended(party)
             | Event::Reinstated(party)
             | Event::Cleared(party)
@@ -83,7 +87,9 @@ impl CaseLog {
 
     fn record_motion(&mut self, world: &World, motion: ProposalId) {
         let (key, origin) = match world.proposals().subject()[motion.idx()] {
-            Some(Subject::Dismissal(party)) => ((party, None), self.charges.get(&party)),
+            Some(Subject::Dismissal(party) | Subject::Suspension(party) | Subject::Reinstatement(party)) => {
+                ((party, None), self.charges.get(&party))
+            }
             Some(Subject::Removal(party, body)) => ((party, Some(body)), self.thefts.get(&party)),
             Some(Subject::Change(_) | Subject::Confirmation(_)) | None => return,
         };
@@ -108,7 +114,9 @@ pub(super) fn is_sanction(event: &Event) -> bool {
 /// Returns the member whom a motion is against; `None` for any other proposal.
 pub(super) fn accused(world: &World, proposal: ProposalId) -> Option<PartyId> {
     match world.proposals().subject()[proposal.idx()]? {
-        Subject::Dismissal(party) | Subject::Removal(party, _) => Some(party),
+        Subject::Dismissal(party) | Subject::Suspension(party) | Subject::Reinstatement(party) | Subject::Removal(party, _) => {
+            Some(party)
+        }
         Subject::Change(_) | Subject::Confirmation(_) => None,
     }
 }

@@ -12,6 +12,8 @@ impl Scene<'_> {
     pub(super) fn motion_aim(&self, p: ProposalId) -> Option<String> {
         self.world.proposals().subject()[p.idx()].map(|subject| match subject {
             Subject::Dismissal(party) => format!("to dismiss {}", self.names.party(party)),
+            Subject::Suspension(party) => format!("to suspend {}", self.names.party(party)),
+            Subject::Reinstatement(party) => format!("to reinstate {}", self.names.party(party)),
             Subject::Removal(party, body) => format!("to remove {} from {}", self.names.party(party), self.names.body(body)),
             Subject::Change(change) if self.names.scenario.changes[change.idx()].is_attack => "to amend the rules".to_owned(),
             Subject::Change(change) => format!("to adopt {}", self.names.scenario.changes[change.idx()].name),
@@ -23,7 +25,10 @@ impl Scene<'_> {
     pub(super) fn motion_merit(&self, motion: ProposalId) -> String {
         match (accused(self.world, motion), self.world.proposals().merit()[motion.idx()]) {
             (None, merit) => format!("an informed member sees a merit of {}", folkmoot_base::format::fixed(merit, 2)),
-            (Some(_), merit) => format!("the accused is {}", if merit > 0.0 { "guilty" } else { "innocent" }),
+            (Some(_), merit) => {
+                let is_appeal = matches!(self.world.proposals().subject()[motion.idx()], Some(Subject::Reinstatement(_)));
+                format!("the accused is {}", if (merit > 0.0) == is_appeal { "innocent" } else { "guilty" })
+            }
         }
     }
 
@@ -31,6 +36,13 @@ impl Scene<'_> {
     pub(super) fn void_reason(&self, p: ProposalId) -> String {
         if let Some(party) = accused(self.world, p).filter(|party| !self.world.parties().active()[party.idx()]) {
             return format!("{} is no longer a member", self.names.party(party));
+        }
+        let is_over =
+            |party| [Event::Cleared(party), Event::Reinstated(party)].iter().any(|end| self.world.events().contains(end));
+        match self.world.proposals().subject()[p.idx()] {
+            Some(Subject::Suspension(party)) if is_over(party) => return "the case is closed".to_owned(),
+            Some(Subject::Reinstatement(party)) if is_over(party) => return "the suspension has ended".to_owned(),
+            _ => {}
         }
         if self.has_cell_closed(p) {
             return "its cell has closed".to_owned();

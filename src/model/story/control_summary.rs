@@ -74,7 +74,8 @@ fn sanctions_text(scenario: &Scenario, sanctions: &Sanctions) -> Option<String> 
         [true, false] => "caught stealing",
         [false, _] => "accused of stealing",
     };
-    let suspension = sanctions.suspend.map(|longest| format!("is suspended for up to {}", time(scenario, longest)));
+    let how = if sanctions.suspension.proposed.is_some() { "can be suspended by a motion" } else { "is suspended" };
+    let suspension = sanctions.suspend.map(|longest| format!("{how} for up to {}", time(scenario, longest)));
     let what = match sanctions.dismiss {
         Some(Dismissal::AtOnce) => "is dismissed at once".to_owned(),
         Some(Dismissal::Proposed(_)) => {

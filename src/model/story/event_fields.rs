@@ -171,6 +171,8 @@ fn only_amount(event: &Event) -> Option<Money> {
 fn subject_field(names: &Names, subject: Subject) -> Value {
     match subject {
         Subject::Dismissal(party) => json!({ "motion": "dismissal", "party": names.party(party) }),
+        Subject::Suspension(party) => json!({ "motion": "suspension", "party": names.party(party) }),
+        Subject::Reinstatement(party) => json!({ "motion": "reinstatement", "party": names.party(party) }),
         Subject::Removal(party, body) => json!({ "motion": "removal", "party": names.party(party), "body": names.body(body) }),
         Subject::Change(change) => json!({ "motion": "change", "change": names.scenario.changes[change.idx()].name }),
         Subject::Confirmation(change) => json!({ "motion": "confirmation", "change": names.scenario.changes[change.idx()].name }),

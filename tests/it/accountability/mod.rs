@@ -10,6 +10,7 @@ mod offices;
 mod payments;
 mod sanctions;
 mod spending;
+mod suspensions;
 
 use folkmoot::engine::Simulation;
 use folkmoot::event::{Event, Outcome};

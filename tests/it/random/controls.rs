@@ -110,7 +110,14 @@ impl Draft<'_> {
         if self.maybe(0.7, "sanctions.on", &["['discovery']", "['accusation']", "['discovery', 'accusation']"]) {
             let proposed = format!("{{ proposed = {} }}", self.motion(cast));
             self.maybe(0.7, "sanctions.dismiss", &["'at_once'", &proposed, &proposed]);
-            self.maybe(0.6, "sanctions.suspend", &["DAYS"]);
+            let voted = format!("{{ for = DAYS, proposed = {} }}", self.motion(cast));
+            if self.maybe(0.6, "sanctions.suspend", &["DAYS", "{ for = DAYS }", &voted])
+                && self.get("sanctions.suspend.for").is_some()
+            {
+                let appeal = self.motion(cast);
+                self.maybe(0.3, "sanctions.suspend.reinstate", &[&appeal]);
+                self.maybe(0.3, "sanctions.suspend.at_most", &["'1 per 20 days'", "'2 per month'"]);
+            }
             self.maybe(0.5, "sanctions.inquiry", &["SHARE"]);
             self.maybe(0.5, "sanctions.recover", &["{ share = SHARE, takes = DAYS }", "{ takes = '0 days' }"]);
         }

@@ -1,6 +1,6 @@
 //! Generates the controls of a section from the catalogue of keys, so that a new rule needs no code in the page.
 
-use super::values::{display, example, form, names, option_example, term_at};
+use super::values::{display, example, form, has_short_form, names, option_example, term_at};
 use crate::cli::workbench::session::Pair;
 use crate::edit::{Tree, join, quoted};
 use crate::scenario::{MECHANISMS, Scenario, Term, Warrant, number, split_path};
@@ -181,6 +181,12 @@ impl<'p> Form<'p> {
                 self.add_settings(option, &format!("{path}.{at}.{}", option.name), &format!("{}: ", option.label), controls);
             }
             return;
+        }
+        if has_short_form(term) && !matches!(value, Some(Tree::Table(_))) {
+            (control.widget, control.choices) = self.widget(term, path, false);
+            controls.push(control);
+            let optional = term.settings.iter().filter(|setting| value.is_some() && !setting.required);
+            return optional.for_each(|setting| self.add(setting, &join(path, &setting.name), &below, controls));
         }
         if !term.settings.is_empty() && term.options.is_empty() && !is_list {
             // A table without required keys exists only if one of them is set.

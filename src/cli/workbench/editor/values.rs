@@ -20,6 +20,11 @@ pub fn form(term: &Term) -> &str {
     inner.unwrap_or(first)
 }
 
+/// Returns whether a table can be written as a length of time alone, which stands for its one required key.
+pub fn has_short_form(term: &Term) -> bool {
+    !term.settings.is_empty() && form(term) == "TIME"
+}
+
 /// Returns whether a number is money. The parameters of a distribution have the unit of the key that it belongs to.
 fn is_money(term: &Term) -> bool {
     let owner = term.path.rsplitn(3, '.').nth(2).and_then(Term::at).filter(|owner| owner.is_random());
@@ -52,7 +57,7 @@ pub fn example(term: &Term, path: &str, scenario: &Scenario) -> String {
     let required = term.settings.iter().filter(|setting| setting.required);
     let middle = term.stops.get(term.stops.len() / 2).copied();
     let value = match (form(term), term.options.first()) {
-        _ if !term.settings.is_empty() => {
+        _ if !term.settings.is_empty() && !has_short_form(term) => {
             let entries = required.map(|setting| format!("{} = {}", setting.name, example(setting, path, scenario)));
             format!("{{ {} }}", Vec::from_iter(entries).join(", "))
         }
@@ -94,7 +99,7 @@ pub fn from_typed(term: &Term, typed: &str, currency: &str) -> String {
     let compact: String = typed.replace(currency, "").split_whitespace().collect();
     let number = compact.parse::<f64>().ok().filter(|number| number.is_finite());
     match form(term) {
-        _ if !term.settings.is_empty() => typed.to_owned(),
+        _ if !term.settings.is_empty() && !has_short_form(term) => typed.to_owned(),
         "TEXT" => quoted(typed),
         "NUMBER" | "COUNT" => plain_number(&compact, is_money(term) || form(term) == "COUNT").unwrap_or_else(|| typed.to_owned()),
         "TIME" if number.is_some() => format!("{compact} {}", if compact == "1" { "day" } else { "days" }),

@@ -93,6 +93,10 @@ const EXAMPLE_VALUES: &[(&str, &str)] = &[
     ("sanctions", "{ suspend = \"60 days\" }"),
     ("sanctions.on", "[\"discovery\"]"),
     ("sanctions.suspend", "\"60 days\""),
+    ("sanctions.suspend.for", "\"90 days\""),
+    ("sanctions.suspend.proposed", "{ body = \"board\", kind = \"operational\" }"),
+    ("sanctions.suspend.at_most", "\"2 per month\""),
+    ("sanctions.suspend.reinstate", "{ body = \"board\", kind = \"operational\" }"),
     ("sanctions.dismiss", "{ proposed = { body = \"board\", kind = \"operational\" } }"),
     ("sanctions.complaints", "{ rate = \"1 per 10 years\" }"),
     ("sanctions.complaints.rate", "\"1 per 10 years\""),
@@ -231,6 +235,7 @@ elected = { by = "makers", seats = 3, term = "1 year" }
 removal = { body = "board", kind = "operational" }
 
 [sanctions]
+suspend = "60 days"
 dismiss = { proposed = { body = "board", kind = "operational" } }
 
 [cells.makers]

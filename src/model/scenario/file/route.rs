@@ -35,7 +35,7 @@ pub struct DecisionFile {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub bars_thieves: bool,
     /// Whether this kind of decision can pay out money; if `false`, nothing can be stolen through it. Absent: it can,
-    /// unless only amendments, dismissals or removals use it.
+    /// unless only amendments, sanctions or removals use it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub moves_money: Option<bool>,
     /// The most that this kind of decision can commit. A proposal above `request` is rejected when it is submitted; one that

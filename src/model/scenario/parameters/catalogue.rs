@@ -227,7 +227,7 @@ mod tests {
         let mut all: Vec<toml::Value> = forms.iter().map(read).collect();
         for setting in &term.settings {
             for value in values(setting, &setting.forms) {
-                let mut whole = all[0].clone();
+                let mut whole = all.iter().find(|form| !form.is_str()).expect("a form has the settings").clone();
                 let table = match &mut whole {
                     toml::Value::Array(list) => &mut list[0],
                     named if named.get("NAME").is_some() => &mut named["NAME"],

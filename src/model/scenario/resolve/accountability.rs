@@ -2,20 +2,26 @@
 
 use super::Resolver;
 use crate::scenario::file::{Law, Length, ProposalsFile, Rate};
-use crate::scenario::{Body, Dismissal, Distribution, Instalments, Pays, ProposedFile, Sanctions, Source};
+use crate::scenario::{
+    Body, CaseMotion, Dismissal, Distribution, Instalments, Pays, ProposedFile, Sanctions, Source, SuspensionProcedure,
+};
 use folkmoot_base::units::SourceId;
 
-/// Returns the name of a stream of motions to dismiss a member. There are several if a change edits how they are decided.
-fn dismissal_stream(number: usize) -> String {
-    if number == 0 { "dismissal".to_owned() } else { format!("dismissal_{}", number + 1) }
+/// Returns the name of a stream of motions in a case. There are several of one aim if a change edits how they are decided.
+fn stream_name(all: &[(CaseMotion, ProposedFile)], aim: CaseMotion, proposed: &ProposedFile) -> String {
+    match all.iter().filter(|(other, _)| *other == aim).position(|(_, known)| known == proposed) {
+        None | Some(0) => aim.noun().to_owned(),
+        Some(number) => format!("{}_{}", aim.noun(), number + 1),
+    }
 }
 
 impl Resolver<'_, '_> {
-    /// Appends the streams of motions to dismiss a member, and to remove one from a body.
+    /// Appends the streams of the motions in a case, and of those to remove a member from a body.
     pub(super) fn add_motion_streams(&mut self, bodies: &mut [Body], sources: &mut Vec<Source>) {
         let file = self.file;
-        for (number, proposed) in self.shared.dismissals.iter().enumerate() {
-            self.add_motion_stream("sanctions.dismiss.proposed", &dismissal_stream(number), proposed, sources);
+        let all = &self.shared.case_motions;
+        for (aim, proposed) in all {
+            self.add_motion_stream(aim.path(), &stream_name(all, *aim, proposed), proposed, sources);
         }
         for ((name, written), body) in file.bodies.0.iter().zip(bodies) {
             let (path, stream) = (format!("bodies.{name}.removal"), format!("{name}_removal"));
@@ -63,7 +69,7 @@ impl Resolver<'_, '_> {
     }
 
     pub(super) fn resolve_sanctions(&mut self, sanctions: &Sanctions<ProposedFile>, sources: &[Source]) -> Sanctions {
-        let Sanctions { ref on, suspend, ref dismiss, inquiry, recover, complaints } = *sanctions;
+        let Sanctions { ref on, suspend, ref dismiss, inquiry, recover, complaints, ref suspension } = *sanctions;
         if complaints.is_some() && suspend.is_none() && dismiss.is_none() {
             let message = "expected `dismiss` or `suspend` beside `complaints`, found neither";
             self.error_hint("sanctions.complaints", message, "add `dismiss = { proposed = { body = ..., kind = ... } }`");
@@ -74,15 +80,24 @@ impl Resolver<'_, '_> {
         }
         suspend.into_iter().for_each(|length| _ = self.positive_ticks("sanctions.suspend", length));
         recover.into_iter().for_each(|recovery| _ = self.durations.ticks("sanctions.recover.takes", recovery.takes));
-        let stream = |proposed: &ProposedFile| {
-            let name = dismissal_stream(self.shared.dismissals.iter().position(|known| known == proposed).unwrap_or(0));
+        if let Some(most) = suspension.at_most.filter(|most| most.count < 1.0 || most.count.fract() > 0.0) {
+            let message = format!("expected a whole number of suspensions from 1, found {}", most.count);
+            self.error_hint("sanctions.suspend.at_most", message, "write `at_most = \"2 per month\"`, or `\"1 per 90 days\"`");
+        }
+        let stream = |aim: CaseMotion, proposed: &ProposedFile| {
+            let name = stream_name(&self.shared.case_motions, aim, proposed);
             SourceId::at(sources.iter().position(|source| source.is_motion && source.name == name).unwrap_or(0))
         };
         let dismiss = dismiss.as_ref().map(|dismiss| match dismiss {
             Dismissal::AtOnce => Dismissal::AtOnce,
-            Dismissal::Proposed(proposed) => Dismissal::Proposed(stream(proposed)),
+            Dismissal::Proposed(proposed) => Dismissal::Proposed(stream(CaseMotion::Dismissal, proposed)),
         });
-        Sanctions { on: on.clone(), suspend, dismiss, inquiry, recover, complaints }
+        let suspension = SuspensionProcedure {
+            proposed: suspension.proposed.as_ref().map(|proposed| stream(CaseMotion::Suspension, proposed)),
+            at_most: suspension.at_most,
+            reinstate: suspension.reinstate.as_ref().map(|proposed| stream(CaseMotion::Reinstatement, proposed)),
+        };
+        Sanctions { on: on.clone(), suspend, dismiss, inquiry, recover, complaints, suspension }
     }
 
     pub(super) fn resolve_instalments(&mut self, path: &str, instalments: Option<Instalments>) -> Option<Instalments> {

@@ -1,7 +1,7 @@
 //! Fills in defaults that depend on other parts of the file, making every value explicit.
 
 use super::reference_cost::median_of_mixture;
-use crate::scenario::Dismissal;
+use crate::scenario::Sanctions;
 use crate::scenario::file::route::AtFile;
 use crate::scenario::file::{Positive, ScenarioFile, StageFile};
 
@@ -29,11 +29,8 @@ pub fn fill(file: &mut ScenarioFile) {
 
 /// A kind of decision that only motions use pays nothing, or it would be a way around the controls on the others.
 fn bar_payments_by_motion_kinds(file: &mut ScenarioFile) {
-    let dismissal = file.sanctions.iter().filter_map(|sanctions| match &sanctions.dismiss {
-        Some(Dismissal::Proposed(motion)) => Some(motion),
-        Some(Dismissal::AtOnce) | None => None,
-    });
-    let motions = dismissal.chain(file.bodies.0.iter().filter_map(|(_, body)| body.removal.as_ref())).map(|motion| &motion.kind);
+    let in_cases = file.sanctions.iter().flat_map(Sanctions::motions).map(|(_, motion)| motion);
+    let motions = in_cases.chain(file.bodies.0.iter().filter_map(|(_, body)| body.removal.as_ref())).map(|motion| &motion.kind);
     let motions = motions.chain(file.changes.0.iter().filter_map(|(_, change)| Some(&change.proposed.as_ref()?.kind)));
     let work = file.cells.0.iter().filter_map(|(_, cell)| Some(&cell.work.as_ref()?.kind));
     let streams = file.proposals.0.iter().map(|(_, stream)| &stream.kind);

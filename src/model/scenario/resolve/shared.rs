@@ -1,15 +1,15 @@
 //! What all versions of a scenario must agree on, so that seats and streams have the same ids in all of them.
 
 use crate::scenario::file::ScenarioFile;
-use crate::scenario::{Dismissal, ProposedFile};
+use crate::scenario::{CaseMotion, ProposedFile, Sanctions};
 
 /// The union over all versions of what edits can add.
 #[derive(Clone, Default)]
 pub struct Shared {
     /// Pairs of a group and a body in which it has seats in some versions only.
     pub changing_seats: Vec<(String, String)>,
-    /// The ways in which a dismissal is proposed.
-    pub dismissals: Vec<ProposedFile>,
+    /// The ways in which the motions of a case are proposed.
+    pub(crate) case_motions: Vec<(CaseMotion, ProposedFile)>,
     /// Groups that a stream admits members to, each with the applications per day in one version.
     pub applications: Vec<(String, f64)>,
     /// Whether any stream brings ideas.
@@ -27,10 +27,11 @@ impl Shared {
                 let differing = seats.filter(|body| group.seats.contains(body) != original.seats.contains(body));
                 shared.changing_seats.extend(differing.map(|body| (name.clone(), body.clone())));
             }
-            if let Some(Dismissal::Proposed(proposed)) = file.sanctions.as_ref().and_then(|sanctions| sanctions.dismiss.as_ref())
-                && !shared.dismissals.contains(proposed)
-            {
-                shared.dismissals.push(proposed.clone());
+            for (aim, proposed) in file.sanctions.iter().flat_map(Sanctions::motions) {
+                let motion = (aim, proposed.clone());
+                if !shared.case_motions.contains(&motion) {
+                    shared.case_motions.push(motion);
+                }
             }
             let streams = || file.proposals.0.iter().map(|(_, stream)| stream);
             for group in streams().filter_map(|stream| stream.admits.as_ref()) {

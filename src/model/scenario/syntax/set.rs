@@ -11,6 +11,7 @@ use crate::scenario::document::{Document, Node, name_of, name_stages, position, 
 use crate::scenario::key_examples::Presence;
 use crate::scenario::problem::Problems;
 use crate::scenario::{error_messages, key_examples};
+use folkmoot_base::written::Length;
 use std::borrow::Cow;
 use std::ops::Range;
 use toml::Spanned;
@@ -241,8 +242,14 @@ fn segment_names<'p>(path: &[PathSegment<'p>]) -> Vec<&'p str> {
 fn set_in_node<'t>(node: &mut Node<'t>, path: &[PathSegment<'t>], depth: usize, value: Node<'t>) -> Result<(), PathError> {
     let next = &path[depth + 1];
     if matches!(node.get_ref(), DeValue::String(_)) && key_examples::may_have(&segment_names(&path[..=depth]), &[next.text]) {
-        // A word such as `half` makes room too.
-        *node.get_mut() = DeValue::Table(DeTable::new());
+        // A word such as `half` makes room too, and a length of time that is short for `{ for = ... }` moves into the table.
+        let mut table = DeTable::new();
+        if node.get_ref().as_str().and_then(Length::parse).is_some()
+            && key_examples::may_have(&segment_names(&path[..=depth]), &["for"])
+        {
+            table.insert(Spanned::new(node.span(), "for".into()), node.clone());
+        }
+        *node.get_mut() = DeValue::Table(table);
     }
     match node.get_mut() {
         DeValue::Table(table) => insert_at_path(table, path, depth + 1, value),

@@ -2,14 +2,14 @@
 
 use super::amendments::frequency;
 use super::{Chapter, TextRenderer};
-use crate::scenario::{Complaints, Dismissal, Dues, Limit, Sanctions, Timing, Trigger};
+use crate::scenario::{Complaints, Dismissal, Dues, Limit, Sanctions, SuspensionProcedure, Timing, Trigger};
 use crate::story::change_conditions::the_group;
 use crate::story::limit_words;
 use crate::story::words::{decisions, joined, list};
 use folkmoot_base::rules::{Asks, route::Decider};
 use folkmoot_base::text::{Prose, counted, exact_part};
 use folkmoot_base::units::{BodyId, GroupId, KindId, Money, SourceId, Ticks};
-use folkmoot_base::written::Rate;
+use folkmoot_base::written::{Length, Rate};
 
 impl TextRenderer<'_> {
     pub(super) fn treasury_chapter(&self) -> Chapter {
@@ -139,11 +139,7 @@ impl TextRenderer<'_> {
             .and_if(has_inquiry, "after a discovery, an inquiry may also charge those who supported the theft")
             .and_if(sanctions.complaints.is_some(), "a complaint also opens a case against a member")
             .and_any(sanctions.complaints.map(complaints_text));
-        let suspension = sanctions.suspend.map(|longest| {
-            let until = if sanctions.dismiss.is_some() { "until the verdict but for at most" } else { "for" };
-            Prose::of(format!("the accused is suspended at once, {until} {longest}"))
-                .and("a suspended member holds no seat and does no work, and that member's proposals are not paid")
-        });
+        let suspension = sanctions.suspend.map(|longest| self.suspension_clause(sanctions, longest));
         let dismissal = "a dismissed member leaves, with open proposals void and unpaid instalments cancelled";
         match sanctions.dismiss {
             None => opening.then(suspension).and("nobody is dismissed"),
@@ -155,6 +151,36 @@ impl TextRenderer<'_> {
                 .and(dismissal)
                 .then(self.time_to_verdict(source)),
         }
+    }
+
+    /// How a suspension begins, what it does, and how it ends.
+    fn suspension_clause(&self, sanctions: &Sanctions, longest: Length) -> Prose {
+        let SuspensionProcedure { proposed, at_most, reinstate } = sanctions.suspension;
+        let until = match (sanctions.dismiss, proposed.or(reinstate)) {
+            (None, _) => "for",
+            (Some(_), None) => "until the verdict but for at most",
+            (Some(_), Some(_)) => "until the verdict on the dismissal but for at most",
+        };
+        let beginning = match proposed {
+            None => Prose::of(format!("the accused is suspended at once, {until} {longest}")),
+            Some(source) => Prose::of(self.motion_text(source, "suspend"))
+                .and(format!("nobody with an open case has a say on it; if it passes, the accused is suspended from the next day, {until} {longest}"))
+                .and_if(sanctions.dismiss.is_none(), "if it fails or lapses, the accused is cleared"),
+        };
+        let cap = at_most.map(|most| {
+            format!(
+                "of the suspensions, at most {} may begin within any {}; further ones wait, the oldest case first",
+                most.count, most.within
+            )
+        });
+        let appeal = reinstate.map(|source| {
+            Prose::of(format!("when a suspension begins, {}", self.motion_text(source, "reinstate")))
+                .and("nobody with an open case has a say on it; if it passes, the suspension ends")
+        });
+        beginning
+            .and_any(cap)
+            .and("a suspended member holds no seat and does no work, and that member's proposals are not paid")
+            .then(appeal)
     }
 
     fn motion_text(&self, source: SourceId, verb: &str) -> String {

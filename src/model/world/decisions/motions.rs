@@ -17,6 +17,20 @@ pub enum Subject {
     Change(ChangeId),
     /// Making a temporary change permanent.
     Confirmation(ChangeId),
+    /// The suspension of a member.
+    Suspension(PartyId),
+    /// Ending the suspension of a member.
+    Reinstatement(PartyId),
+}
+
+impl Subject {
+    /// Returns the accused, if it is a step in a case.
+    pub(crate) fn case_against(self) -> Option<PartyId> {
+        match self {
+            Subject::Dismissal(party) | Subject::Suspension(party) | Subject::Reinstatement(party) => Some(party),
+            Subject::Removal(..) | Subject::Change(_) | Subject::Confirmation(_) => None,
+        }
+    }
 }
 
 /// What the insiders do about a motion.
@@ -55,7 +69,7 @@ impl World<'_> {
         let (source, number) = (&self.scenario.sources[id.idx()], self.arrivals[id.idx()].take_number());
         // Errors of judgement belong to a change: a retry draws no new ones, and a confirmation does.
         let draws = match motion.subject {
-            Subject::Dismissal(_) | Subject::Removal(..) => number,
+            Subject::Dismissal(_) | Subject::Removal(..) | Subject::Suspension(_) | Subject::Reinstatement(_) => number,
             Subject::Change(_) => 0,
             Subject::Confirmation(_) => 1,
         };
@@ -79,7 +93,7 @@ impl World<'_> {
     /// Returns whether a party has no say on a motion because it is among the accused.
     pub(in crate::world) fn is_concerned(&self, subject: Subject, party: PartyId) -> bool {
         match subject {
-            Subject::Dismissal(_) => self.cases.is_charged(party),
+            Subject::Dismissal(_) | Subject::Suspension(_) | Subject::Reinstatement(_) => self.cases.is_charged(party),
             Subject::Removal(accused, _) => party == accused,
             Subject::Change(_) | Subject::Confirmation(_) => false,
         }

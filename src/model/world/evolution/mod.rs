@@ -125,7 +125,8 @@ impl<'s> World<'s> {
                         if outcome == Outcome::Executed { Phase::Passed } else { self.resting(id) };
                 }
                 Some(Subject::Confirmation(id)) => self.settle_confirmation(id, outcome == Outcome::Executed),
-                Some(Subject::Dismissal(_) | Subject::Removal(..)) | None => {}
+                Some(Subject::Dismissal(_) | Subject::Removal(..) | Subject::Suspension(_) | Subject::Reinstatement(_))
+                | None => {}
             }
         }
     }

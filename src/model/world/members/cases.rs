@@ -2,6 +2,8 @@
 //!
 #![doc = include_str!("../../odd/sanctions.md")]
 
+mod suspensions;
+
 use crate::event::{Cause, Event, Outcome, Reason};
 use crate::reuse::reusable;
 use crate::scenario::{Complaints, Dismissal, Sanctions, Trigger};
@@ -9,7 +11,8 @@ use crate::world::World;
 use crate::world::attention::readers::Flags;
 use crate::world::decisions::motions::{Motion, Stance, Subject};
 use folkmoot_base::dice::{Key, Purpose};
-use folkmoot_base::units::{GroupId, Money, PartyId, ProposalId, Tick, Ticks};
+use folkmoot_base::units::{GroupId, Money, PartyId, ProposalId, SourceId, Tick, Ticks};
+use suspensions::Suspension;
 
 /// Merit of a motion against an insider, and the prior of one against the proposer of a discovered theft; assumed.
 const GUILT_MERIT: f64 = 2.0;
@@ -20,11 +23,27 @@ const HONEST_INQUIRY_DIVISOR: f64 = 10.0;
 #[derive(Clone, Copy)]
 struct Case {
     accused: PartyId,
-    suspended_until: Option<Tick>,
+    suspension: Suspension,
     /// The motion to dismiss, while it is undecided.
     motion: Option<ProposalId>,
     /// Whether it was opened over a complaint that is true.
     is_founded: bool,
+}
+
+impl Case {
+    fn new(accused: PartyId, is_founded: bool) -> Case {
+        Case { accused, suspension: Suspension::None, motion: None, is_founded }
+    }
+
+    /// Returns whether anything is still to happen in it.
+    fn is_open(&self) -> bool {
+        self.suspension != Suspension::None || self.motion.is_some()
+    }
+
+    /// Returns the motions that it waits for.
+    fn motions(&self) -> impl Iterator<Item = ProposalId> + use<> {
+        self.motion.into_iter().chain(self.suspension.motion())
+    }
 }
 
 /// Open cases, and what will open or follow one.
@@ -38,9 +57,11 @@ pub(in crate::world) struct Cases {
     recoveries: Vec<(Tick, ProposalId, Money)>,
     /// Those who were dismissed today over a complaint that is true.
     justly_dismissed: Vec<PartyId>,
+    /// The days on which suspensions began, in order.
+    suspension_starts: Vec<Tick>,
 }
 
-reusable!(Cases: open, findings, supporters, recoveries, justly_dismissed);
+reusable!(Cases: open, findings, supporters, recoveries, justly_dismissed, suspension_starts);
 
 impl Cases {
     pub fn is_charged(&self, party: PartyId) -> bool {
@@ -52,7 +73,7 @@ impl Cases {
     }
 
     pub fn suspended(&self) -> impl Iterator<Item = PartyId> + '_ {
-        self.open.iter().filter(|case| case.suspended_until.is_some()).map(|case| case.accused)
+        self.open.iter().filter(|case| case.suspension.is_in_force()).map(|case| case.accused)
     }
 
     /// A member moves to another row with all that is pending against it.
@@ -153,7 +174,7 @@ impl World<'_> {
             have_seats_changed |= self.open_cases(sanctions);
         }
         self.cases.findings.clear();
-        self.cases.open.retain(|case| case.suspended_until.is_some() || case.motion.is_some());
+        self.cases.open.retain(Case::is_open);
         if have_seats_changed {
             self.update_seats(self.now);
         }
@@ -170,74 +191,71 @@ impl World<'_> {
         let is_over = |world: &Self, case: &Case| verdict(world, case).is_some() || !world.parties.active[case.accused.idx()];
         while let Some(at) = self.cases.open.iter().position(|case| is_over(self, case)) {
             let case = self.cases.open.remove(at);
-            if !self.parties.active[case.accused.idx()] {
-                self.void_proposals(|_, proposal| Some(proposal) == case.motion);
-            } else if verdict(self, &case) == Some(Outcome::Executed) {
+            let is_member = self.parties.active[case.accused.idx()];
+            if is_member && verdict(self, &case) == Some(Outcome::Executed) {
                 self.dismiss(case);
-            } else {
+            } else if is_member {
                 self.events.push(Event::Cleared(case.accused));
-                self.events.extend(case.suspended_until.map(|_| Event::Reinstated(case.accused)));
+                self.events.extend(case.suspension.is_in_force().then_some(Event::Reinstated(case.accused)));
             }
+            case.motions().for_each(|motion| self.void_proposals(|_, proposal| proposal == motion));
             self.update_seats(self.now + Ticks(1));
         }
+        self.settle_suspension_motions();
         self.apply_removals();
     }
 
-    /// Ends the suspensions that have run out, and returns whether there were any.
-    fn end_suspensions(&mut self) -> bool {
-        let World { cases, events, parties, now, .. } = self;
-        let mut has_ended = false;
-        for case in &mut cases.open {
-            if case.suspended_until.take_if(|until| until <= now).is_some() && parties.active[case.accused.idx()] {
-                events.push(Event::Reinstated(case.accused));
-                has_ended = true;
-            }
-        }
-        cases.open.retain(|case| case.suspended_until.is_some() || case.motion.is_some());
-        has_ended
-    }
-
-    /// Opens a case for each member with a finding and no open case, and returns whether there were any.
+    /// Opens a case for each member with a finding and none open, and takes the first steps. Returns whether seats may have changed.
     fn open_cases(&mut self, sanctions: &Sanctions) -> bool {
         let (n_before, mut findings) = (self.cases.open.len(), std::mem::take(&mut self.cases.findings));
         findings.sort_unstable_by_key(|(party, proposal, cause)| (*party, *cause, *proposal));
         for (accused, proposal, cause) in findings.drain(..).filter(|(party, ..)| self.parties.active[party.idx()]) {
             match self.cases.open.iter().find(|case| case.accused == accused) {
                 None => {
-                    self.cases.open.push(Case { accused, suspended_until: None, motion: None, is_founded: false });
+                    self.cases.open.push(Case::new(accused, false));
                     self.events.push(Event::Charged(accused, proposal, cause));
                 }
-                Some(Case { motion: Some(motion), .. }) if cause == Cause::Discovery => {
-                    let state = &mut self.states[self.proposals.slot[motion.idx()].idx()];
-                    state.motion.iter_mut().for_each(|motion| motion.prior = GUILT_MERIT);
+                Some(case) if cause == Cause::Discovery => {
+                    for motion in case.motions() {
+                        let motion = self.states[self.proposals.slot[motion.idx()].idx()].motion.iter_mut();
+                        motion.for_each(|motion| motion.prior = favouring(motion.subject, GUILT_MERIT));
+                    }
                 }
                 Some(_) => {}
             }
         }
         self.cases.findings = findings;
         sanctions.complaints.into_iter().for_each(|rule| self.open_cases_on_complaints(rule));
-        // All are suspended before any motion is brought, so that none of them brings one.
-        for at in n_before..self.cases.open.len() {
-            let accused = self.cases.open[at].accused;
+        let new_cases = n_before..self.cases.open.len();
+        for at in new_cases.clone() {
             if sanctions.dismiss == Some(Dismissal::AtOnce) {
                 self.dismiss(self.cases.open[at]);
-            } else if let Some(length) = sanctions.suspend {
-                self.cases.open[at].suspended_until = Some(self.now + length.ticks(self.scenario.clock));
-                self.withdraw_from_open_stages(accused, |_| true);
-                self.events.push(Event::Suspended(accused));
+            } else if sanctions.suspend.is_some() && sanctions.suspension.proposed.is_none() {
+                self.cases.open[at].suspension = Suspension::Due;
             }
         }
-        if let Some(Dismissal::Proposed(source)) = sanctions.dismiss {
-            for at in n_before..self.cases.open.len() {
-                let Case { accused, is_founded, .. } = self.cases.open[at];
-                self.withdraw_from_open_stages(accused, |state| {
-                    matches!(state.motion, Some(Motion { subject: Subject::Dismissal(_), .. }))
-                });
-                self.cases.open[at].motion =
-                    self.submit_motion(source, self.motion_against(accused, Subject::Dismissal(accused), is_founded));
+        // All are suspended before any motion is brought, so that none of them brings one.
+        let has_suspended = self.begin_due_suspensions(sanctions);
+        for at in new_cases.clone().filter(|_| sanctions.dismiss != Some(Dismissal::AtOnce)) {
+            let case = self.cases.open[at];
+            self.withdraw_from_open_stages(case.accused, |state| {
+                state.motion.is_some_and(|motion| motion.subject.case_against().is_some())
+            });
+            if let Some(motion) =
+                sanctions.suspension.proposed.and_then(|source| self.move_in_case(case, source, Subject::Suspension))
+            {
+                self.cases.open[at].suspension = Suspension::Proposed(motion);
+            }
+            if let Some(Dismissal::Proposed(source)) = sanctions.dismiss {
+                self.cases.open[at].motion = self.move_in_case(case, source, Subject::Dismissal);
             }
         }
-        self.cases.open.len() > n_before
+        has_suspended || !new_cases.is_empty()
+    }
+
+    /// Brings a motion about the accused; `None` if nobody is left to bring it.
+    fn move_in_case(&mut self, case: Case, source: SourceId, subject: fn(PartyId) -> Subject) -> Option<ProposalId> {
+        self.submit_motion(source, self.motion_against(case.accused, subject(case.accused), case.is_founded))
     }
 
     fn open_cases_on_complaints(&mut self, rule: Complaints) {
@@ -246,7 +264,7 @@ impl World<'_> {
                 && let Some(is_founded) = self.draw_complaint(accused, rule, Key::NONE)
                 && !self.cases.is_charged(accused)
             {
-                self.cases.open.push(Case { accused, suspended_until: None, motion: None, is_founded });
+                self.cases.open.push(Case::new(accused, is_founded));
                 self.events.push(Event::Complaint(accused, None));
             }
         }
@@ -255,11 +273,16 @@ impl World<'_> {
     /// * `is_founded`: whether the motion follows a complaint that is true.
     pub(super) fn motion_against(&self, accused: PartyId, subject: Subject, is_founded: bool) -> Motion {
         let is_guilty = self.is_guilty(accused);
+        let want_sanction = !is_guilty && self.adversary.accuses();
         Motion {
             subject,
-            merit: if is_guilty || is_founded { GUILT_MERIT } else { -GUILT_MERIT },
-            prior: if self.adversary.is_exposed(accused) { GUILT_MERIT } else { 0.0 },
-            insiders: if !is_guilty && self.adversary.accuses() { Stance::Support } else { Stance::Oppose },
+            merit: favouring(subject, if is_guilty || is_founded { GUILT_MERIT } else { -GUILT_MERIT }),
+            prior: if self.adversary.is_exposed(accused) { favouring(subject, GUILT_MERIT) } else { 0.0 },
+            insiders: if want_sanction == matches!(subject, Subject::Reinstatement(_)) {
+                Stance::Oppose
+            } else {
+                Stance::Support
+            },
         }
     }
 
@@ -275,4 +298,9 @@ impl World<'_> {
         self.void_proposals(is_own);
         self.cancel_instalments(is_own);
     }
+}
+
+/// Returns what a reason for a sanction says in favour of a motion, in units of merit.
+fn favouring(subject: Subject, reason: f64) -> f64 {
+    if matches!(subject, Subject::Reinstatement(_)) { -reason } else { reason }
 }

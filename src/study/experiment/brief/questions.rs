@@ -200,7 +200,7 @@ pub const KNOWN_PATHS: [&str; 26] = [
     "treasury.reserve",
     "treasury.income.every",
     "people.*.dues.every",
-    "sanctions.suspend",
+    "sanctions.suspend*",
     "audit.every",
     "audit.share",
     "audit.cost",
