@@ -16,29 +16,36 @@ type Counts = BTreeMap<(String, String, String), u64>;
 /// Adds what the life of each proposal of a run says, read by itself when all is over; gives what the ledger says of that run.
 fn count(scenario: &Scenario, replicate: u64, counts: &mut Counts) -> Vec<StageTotals> {
     let (mut sim, mut ledger) = (Simulation::new(scenario, replicate), StageLedger::new(scenario));
-    let mut lives: BTreeMap<_, Vec<(u32, Event)>> = BTreeMap::new();
+    let mut lives: BTreeMap<_, Vec<(u32, Event, f64)>> = BTreeMap::new();
+    let mut revised_worths = BTreeMap::new();
     for tick in 0..scenario.horizon.0 {
         sim.step();
         ledger.observe(sim.world());
-        for event in sim.events().iter().filter(|_| tick >= scenario.warm_up.0) {
+        let table = sim.world().proposals();
+        for event in sim.events() {
+            if let Event::Revised(id) = event {
+                revised_worths.insert(*id, table.worth()[id.idx()]);
+            }
             if let Event::StageOpened(id, _) | Event::StageEnded(id, ..) | Event::Decisive(_, id) | Event::GroupDecisive(_, id) =
                 event
+                && tick >= scenario.warm_up.0
             {
-                lives.entry(*id).or_default().push((tick, *event));
+                let worth = revised_worths.get(id).copied().unwrap_or(table.first_worth()[id.idx()]);
+                lives.entry(*id).or_default().push((tick, *event, worth));
             }
         }
     }
     for (id, life) in lives {
         let (kind, table) = (&scenario.kinds[sim.world().kind_of(id).idx()], sim.world().proposals());
-        let (worth, proposer) = (table.worth()[id.idx()], table.proposer()[id.idx()]);
-        for stay in life.split_inclusive(|(_, event)| matches!(event, Event::StageEnded(..))) {
-            let (from, Event::StageOpened(_, stage)) = stay[0] else { continue };
+        let proposer = table.proposer()[id.idx()];
+        for stay in life.split_inclusive(|(_, event, _)| matches!(event, Event::StageEnded(..))) {
+            let (from, Event::StageOpened(_, stage), worth) = stay[0] else { continue };
             let mut add = |column: &str, n: u32| {
                 *counts.entry((kind.name.clone(), kind.route[stage.idx()].name.clone(), column.to_owned())).or_default() +=
                     u64::from(n);
             };
             let (to, end) = match stay[stay.len() - 1] {
-                (to, Event::StageEnded(_, _, ending)) => (to, ["passed", "stopped", "lapsed"][ending as usize]),
+                (to, Event::StageEnded(_, _, ending), _) => (to, ["passed", "stopped", "lapsed"][ending as usize]),
                 _ => (from, "open"),
             };
             add("ticks", to - from);
@@ -47,8 +54,8 @@ fn count(scenario: &Scenario, replicate: u64, counts: &mut Counts) -> Vec<StageT
                 add(&format!("{column}_harmful"), (worth < 0.0).into());
                 add(&format!("{column}_good"), (worth > 0.0).into());
             }
-            add("by_one", stay.iter().any(|(_, event)| matches!(event, Event::Decisive(who, _) if *who != proposer)).into());
-            for (_, event) in stay {
+            add("by_one", stay.iter().any(|(_, event, _)| matches!(event, Event::Decisive(who, _) if *who != proposer)).into());
+            for (_, event, _) in stay {
                 if let Event::GroupDecisive(group, _) = event {
                     add(&scenario.groups[group.idx()].name, 1);
                 }

@@ -160,7 +160,7 @@ vote = { body = "members" }
 [changes.x]
 at = "80 days"
 proposed = { body = "board", kind = "bylaws", merit = 0.5 }
-set = { "exit.lock_up" = "1 day" }
+set = { "treasury.reserve" = 1 }
 "#;
 
 #[test]
@@ -178,7 +178,7 @@ fn members_refuse_an_amendment_that_exposes_much_more_often_than_one_that_expose
             ("decisions.operational.limit", "'none'"),
         ),
         (&[unreviewed, ("treasury.reserve", "400_000")], ("treasury.reserve", "390_000"), ("treasury.reserve", "'none'")),
-        (&[signers], ("exit.lock_up", "'2 days'"), ("decisions.operational.route.board.council.approvals", "1")),
+        (&[signers], ("treasury.reserve", "2"), ("decisions.operational.route.board.council.approvals", "1")),
     ];
     for (rules, modest, sweeping) in rows {
         let [modest_carried, sweeping_carried] = [modest, sweeping].map(|(path, value)| {
