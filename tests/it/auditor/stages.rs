@@ -90,6 +90,7 @@ impl OpenStage<'_> {
         let facts = books.proposals[&proposal];
         let is_concerned = match facts.subject {
             Some(Subject::Dismissal(accused) | Subject::Removal(accused, _)) => party == accused,
+            Some(Subject::Suspension(accused) | Subject::Reinstatement(accused)) => party == accused,
             Some(_) => false,
             None => self.stage.recuses_proposer && party == facts.proposer,
         };
@@ -100,7 +101,7 @@ impl OpenStage<'_> {
     fn may_stand_aside(&self, books: &Books, proposal: ProposalId, party: PartyId) -> bool {
         let gains = books.rules.groups[books.group_of(party).idx()].own_benefit > 0.0;
         let subject = books.proposals[&proposal].subject;
-        let is_case = matches!(subject, Some(Subject::Dismissal(_)));
+        let is_case = matches!(subject, Some(Subject::Dismissal(_) | Subject::Suspension(_) | Subject::Reinstatement(_)));
         self.must_stand_aside(books, proposal, party)
             || self.stage.recuses_beneficiaries && gains
             || is_case && books.accused.contains(&party)
