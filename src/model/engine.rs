@@ -130,6 +130,7 @@ impl<'s> Simulation<'s> {
             sim.world.vacate_absentees_seats();
             sim.hold_recall_votes();
             sim.hold_elections();
+            sim.world.bring_confirmation_motions();
         });
         self.run_if(features.recurring_money || self.world.may_receive_pledges(), |sim| {
             sim.world.pay_in_due_tranches();

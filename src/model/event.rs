@@ -297,4 +297,6 @@ pub enum Event {
     ArrearsPaid(PartyId, Money),
     /// A party ceased to be an insider, because it left the office for which it was hired.
     InsiderDropped(PartyId),
+    /// A party whose term is over left a body whose appointments need confirmation.
+    SteppedDown(PartyId, BodyId),
 }

@@ -222,3 +222,64 @@ fn insiders_attend_the_meetings_that_matter_to_their_plan() {
     assert_eq!(n_insiders_voting("{ self_deal = { sum = 1_000, diverted = '100%', every = '1 year' } }", true), [4; 4]);
     assert_eq!(n_insiders_voting("{ obstruct = {} }", false), [4; 4]);
 }
+
+#[test]
+fn a_stage_can_have_a_quorum_of_its_own() {
+    let n_decided = |usual: &str, own: &str| {
+        let meets = format!("{{ every = '30 days', attendance = '50%', quorum = '{usual}' }}");
+        let route = format!("[{{ vote = {{ body = 'members' }}{own} }}]");
+        let scenario = edited(ASSOCIATION, &[("bodies.members.meets", &meets), (ROUTE, &route)]);
+        Run::of(&scenario, 0).days(|event| matches!(event, Event::Decided(..))).len()
+    };
+    let without_quorum = n_decided("0%", "");
+    assert!(without_quorum > 20);
+    assert_eq!(n_decided("100%", ""), 0);
+    assert_eq!(n_decided("100%", ", meeting_quorum = '0%'"), without_quorum);
+    assert_eq!(n_decided("0%", ", meeting_quorum = '100%'"), 0);
+}
+
+/// The board's elections on day 100 need the consent of the committee, which meets on days 119, 149 and 179.
+fn with_confirmation(more: &[Edit]) -> folkmoot::scenario::Scenario {
+    let common = [
+        ("decisions.appointment", "{ route = [{ vote = { body = 'committee' } }] }"),
+        ("bodies.board.elected.confirmed", "{ body = 'committee', kind = 'appointment' }"),
+    ];
+    edited(ASSOCIATION, &[&common, more].concat())
+}
+
+fn days_of_taking_office(run: &Run) -> Vec<u32> {
+    run.days(|event| matches!(event, Event::Elected(..)))
+}
+
+#[test]
+fn a_winner_takes_the_seat_only_once_confirmed() {
+    let scenario = with_confirmation(&[]);
+    let run = Run::of(&scenario, 0);
+    assert_eq!(days_of_taking_office(&run), [[0; 5], [119; 5]].concat());
+    assert_eq!(run.days(|event| matches!(event, Event::SteppedDown(..))), [100; 5], "they are at their term limit");
+}
+
+#[test]
+fn outgoing_holders_who_stood_again_stay_until_they_are_replaced() {
+    let scenario = with_confirmation(&[("bodies.board.elected.terms", "3"), ("bodies.board.meets.every", "'10 days'")]);
+    let run = Run::of(&scenario, 0);
+    let board =
+        run.find(|event| if let Event::Met(body, present, _) = event { (body.idx() == 1).then_some(present) } else { None });
+    assert!(board.len() == 19 && board.iter().all(|(_, present)| *present == 5), "{board:?}");
+    assert_eq!(days_of_taking_office(&run), [[0; 5], [119; 5]].concat());
+}
+
+#[test]
+fn the_runner_up_is_put_forward_when_a_winner_is_refused() {
+    // No motion can pass, so each of the five seats tries two of the ten.
+    let scenario = with_confirmation(&[
+        ("bodies.board.elected.terms", "3"),
+        ("decisions.appointment", "{ route = [{ vote = { body = 'committee' }, on_pass = 'reject' }] }"),
+    ]);
+    let run = Run::of(&scenario, 0);
+    let subjects = run.world().proposals().subject();
+    let moved = run.days(|event| matches!(event, Event::Submitted(motion) if subjects[motion.idx()].is_some()));
+    assert_eq!(moved, [[100; 5], [120; 5]].concat());
+    assert_eq!(days_of_taking_office(&run), [0; 5]);
+    assert_eq!(run.days(|event| matches!(event, Event::SteppedDown(..))).len(), 5);
+}

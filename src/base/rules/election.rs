@@ -51,9 +51,12 @@ fn thirty_days<T: From<Length>>() -> T {
 
 /// Seats that are filled by election; the body's members are the candidates. The first election is at the start.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
-#[serde(deny_unknown_fields, bound(deserialize = "B: Deserialize<'de>, T: Deserialize<'de> + From<Length>"))]
-#[schemars(rename = "ElectedFile", bound = "B: JsonSchema + Serialize, T: JsonSchema + Serialize + From<Length>")]
-pub struct Election<B = BodyId, T = Ticks> {
+#[serde(deny_unknown_fields, bound(deserialize = "B: Deserialize<'de>, T: Deserialize<'de> + From<Length>, M: Deserialize<'de>"))]
+#[schemars(
+    rename = "ElectedFile",
+    bound = "B: JsonSchema + Serialize, T: JsonSchema + Serialize + From<Length>, M: JsonSchema + Serialize"
+)]
+pub struct Election<B = BodyId, T = Ticks, M = ()> {
     /// The electing body. Its members vote for the candidates closest to their own preferred position, and avoid those whom they
     /// distrust. All take part, unless their group has a `turnout` or the election is held `at` a meeting.
     pub by: B,
@@ -103,6 +106,10 @@ pub struct Election<B = BodyId, T = Ticks> {
     /// Time from the end of the last term that `terms` allows until a member may stand again, above 0. Absent: one term.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub returns_after: Option<T>,
+    /// A motion that must confirm each winner, except those of the first election; if it fails, the runner-up is put forward.
+    /// Until then an outgoing holder who stood again stays in office. Absent: winners take their seats at once.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub confirmed: Option<M>,
 }
 
 impl Election {
@@ -124,6 +131,7 @@ impl Election {
             per_group_at_most: None,
             by_election_below: None,
             returns_after: None,
+            confirmed: None,
         }
     }
 

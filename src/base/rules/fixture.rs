@@ -47,5 +47,6 @@ pub fn stage(name: &str, guard: Guard, [on_pass, on_block, on_lapse]: [Next; 3])
         optional: None,
         is_skipped_if_urgent: false,
         recused_groups: Vec::new(),
+        meeting_quorum: None,
     }
 }

@@ -140,6 +140,8 @@ pub struct Stage {
     pub is_skipped_if_urgent: bool,
     /// Groups that stay out of every proposal.
     pub recused_groups: Vec<GroupId>,
+    /// Share of the seats that must attend a meeting for this stage, instead of the quorum of its body's meetings.
+    pub meeting_quorum: Option<Ratio>,
 }
 
 /// How a stage ended.

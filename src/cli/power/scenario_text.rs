@@ -148,6 +148,9 @@ fn route_heading(scenario: &Scenario, route: &RoutePower) -> String {
         }
         Some(None) if is_named("suspension") => format!("{kind}, motion to suspend a member"),
         Some(None) if is_named("reinstatement") => format!("{kind}, motion to reinstate a member"),
+        Some(None) if route.motion.as_ref().is_some_and(|motion| motion.name.ends_with("_appointment")) => {
+            format!("{kind}, motion to confirm an appointment")
+        }
         Some(None) => format!("{kind}, motion to dismiss a member"),
         Some(Some(body)) => format!("{kind}, motion to remove a member of {}", scenario.called(body)),
     };

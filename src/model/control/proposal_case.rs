@@ -69,6 +69,9 @@ impl<'w> ProposalCase<'w> {
 
     /// One case for an accused without a seat on the way, and one for the first of each group with seats that no earlier one has.
     pub fn by_accused(self) -> Vec<Self> {
+        if self.scenario.body_confirmed_by(self.proposal_source).is_some() {
+            return vec![self];
+        }
         let (stages, game) = self.compound_game(false);
         let has_say = |party: &PartyId| {
             stages.iter().any(|(_, participants)| has_seat(participants, *party) || judges(participants, *party))
@@ -326,6 +329,7 @@ impl<'w> ProposalCase<'w> {
         let weighting = stage.mechanism.weighting();
         let is_relative =
             weighting.cap.is_some() || matches!(weighting.basis, Basis::Mixed(_)) || self.scenario.is_federated(stage);
+        let is_confirmed = self.deciding_body(id).is_some_and(|body| self.scenario.bodies[body.idx()].confirmation.is_some());
         let notes = [
             (is_relative && self.suspended().is_some(), "weights as before the suspension"),
             (self.deciding_body(id).is_some_and(|body| self.scenario.is_unstaffed(body)), "a body on the way has no members yet"),
@@ -336,6 +340,7 @@ impl<'w> ProposalCase<'w> {
             (stage.mechanism.draws(0).is_some(), "nobody appeals to a larger jury"),
             (self.scenario.panel(stage, 0).is_some(), "indices are means over all panels that may be drawn"),
             (self.election_rule(id).is_some(), "seats as first elected"),
+            (is_confirmed, "whoever is elected is confirmed"),
             (self.is_bypassed_by_lapse(id), "everybody votes"),
             (revises, "a revision changes nobody's mind"),
             (self.scenario.organisation.protest.is_some(), "no protest delays the proposal"),

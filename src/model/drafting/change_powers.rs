@@ -165,7 +165,7 @@ fn asks_the_same(old: &Stage, new: &Stage, cost: Money) -> bool {
             stage.decider,
             &stage.mechanism,
             stage.judge,
-            (stage.chair, stage.chair_office, stage.optional, &stage.recused_groups),
+            (stage.chair, stage.chair_office, stage.optional, &stage.recused_groups, stage.meeting_quorum),
             entry,
             std::mem::discriminant(&stage.on_block),
         )

@@ -208,7 +208,10 @@ fn undecided_motion_defect(scenario: &Scenario, id: SourceId) -> Option<Defect> 
     let path = match (body, scenario.change_moved_by(id)) {
         (Some(body), _) => body_path(body, "removal.kind"),
         (None, Some(change)) => format!("changes.{}.proposed.kind", change.name),
-        (None, None) => format!("{}.kind", scenario.case_motion_of(id)?.path()),
+        (None, None) => match scenario.body_confirmed_by(id) {
+            Some(body) => body_path(body, "elected.confirmed.kind"),
+            None => format!("{}.kind", scenario.case_motion_of(id)?.path()),
+        },
     };
     let message = format!("nobody decides on these motions: they cost nothing, and `{}` asks nobody at that cost", kind.name);
     let hint = "name a `kind` with a stage that has no `cost_above`, or add such a kind for motions";

@@ -99,7 +99,10 @@ pub fn office(venue: &StageContext) -> Option<Defect> {
 /// A meeting without a quorum to which often only one member comes, who then decides for all.
 pub fn lone_attender(world: &World, venue: &StageContext) -> Option<Defect> {
     let (stage, body, seats) = (venue.stage(), venue.body()?, venue.holders(world));
-    let meets = body.meets.as_ref().filter(|meets| stage.at_meeting && meets.quorum.is_none() && seats.len() > 2)?;
+    let meets = body
+        .meets
+        .as_ref()
+        .filter(|meets| stage.at_meeting && meets.quorum.or(stage.meeting_quorum).is_none() && seats.len() > 2)?;
     let (_, lightest, _) = *seats.iter().min_by_key(|(.., weight)| *weight)?;
     let passes = |is_in_favour| venue.verdict(&seats, |party| (party == lightest).then_some(is_in_favour)) == Verdict::Pass;
     if office(venue).is_some() || !passes(true) || passes(false) {

@@ -289,6 +289,8 @@ pub struct Body {
     pub votes_after: Ticks,
     /// Further conditions on its seats.
     pub eligibility: Eligibility,
+    /// The stream of motions that confirm those who are elected to it.
+    pub confirmation: Option<SourceId>,
 }
 
 impl Body {

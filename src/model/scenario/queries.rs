@@ -1,6 +1,6 @@
 //! Queries derived from a resolved scenario.
 
-use super::{BenefitsFrom, BodyKind, Scenario};
+use super::{BenefitsFrom, Body, BodyKind, Scenario};
 use folkmoot_base::math;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::weight::{Basis, Curve, Measure};
@@ -96,6 +96,11 @@ impl Scenario {
             stage.at_meeting || matches!(rule, Mechanism::Council(_) | Mechanism::Consent(_) | Mechanism::Executive(_));
         let is_token_vote = rule.weighting().basis.reads(Measure::Tokens);
         body.elected.is_some() || !is_token_vote && (is_sitting || !body.eligibility.among.is_empty())
+    }
+
+    /// Returns the body whose appointments a stream of motions confirms.
+    pub(crate) fn body_confirmed_by(&self, source: SourceId) -> Option<&Body> {
+        self.bodies.iter().find(|body| body.confirmation == Some(source))
     }
 
     /// Seats of the panel that is drawn for a proposal in a stage, after so many appeals; `None` where all members of its body sit.

@@ -91,7 +91,7 @@ impl CaseLog {
                 ((party, None), self.charges.get(&party))
             }
             Some(Subject::Removal(party, body)) => ((party, Some(body)), self.thefts.get(&party)),
-            Some(Subject::Change(_) | Subject::Confirmation(_)) | None => return,
+            Some(Subject::Change(_) | Subject::Confirmation(_) | Subject::Appointment(..)) | None => return,
         };
         self.origins.extend(origin.map(|origin| (motion, *origin)));
         self.motions.insert(key, motion);
@@ -117,6 +117,6 @@ pub(super) fn accused(world: &World, proposal: ProposalId) -> Option<PartyId> {
         Subject::Dismissal(party) | Subject::Suspension(party) | Subject::Reinstatement(party) | Subject::Removal(party, _) => {
             Some(party)
         }
-        Subject::Change(_) | Subject::Confirmation(_) => None,
+        Subject::Change(_) | Subject::Confirmation(_) | Subject::Appointment(..) => None,
     }
 }

@@ -47,6 +47,9 @@ fn who_stands_aside(scenario: &Scenario, procedure: &Procedure) -> String {
             .proposer
             .map(|party| format!("Suppose that {} asks, and so must stand aside. ", member_name(scenario, party))),
         Some(Motion { is_amendment: true, .. }) => None,
+        Some(_) if scenario.body_confirmed_by(procedure.source).is_some() => {
+            Some("Suppose that the candidate has no seat in these stages. ".to_owned())
+        }
         Some(Motion { accused: None, .. }) => Some("Suppose that the accused has no seat in these stages. ".to_owned()),
         Some(Motion { accused: Some(party), .. }) => {
             Some(format!("Suppose that {} is accused, and so has no say. ", member_name(scenario, party)))

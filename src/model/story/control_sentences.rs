@@ -15,6 +15,7 @@ impl Scene<'_> {
             Subject::Suspension(party) => format!("to suspend {}", self.names.party(party)),
             Subject::Reinstatement(party) => format!("to reinstate {}", self.names.party(party)),
             Subject::Removal(party, body) => format!("to remove {} from {}", self.names.party(party), self.names.body(body)),
+            Subject::Appointment(party, body) => format!("to confirm {} for {}", self.names.party(party), self.names.body(body)),
             Subject::Change(change) if self.names.scenario.changes[change.idx()].is_attack => "to amend the rules".to_owned(),
             Subject::Change(change) => format!("to adopt {}", self.names.scenario.changes[change.idx()].name),
             Subject::Confirmation(change) => format!("to confirm {}", self.names.scenario.changes[change.idx()].name),
@@ -40,6 +41,7 @@ impl Scene<'_> {
         let is_over =
             |party| [Event::Cleared(party), Event::Reinstated(party)].iter().any(|end| self.world.events().contains(end));
         match self.world.proposals().subject()[p.idx()] {
+            Some(Subject::Appointment(..)) => return "the candidate can no longer take the seat".to_owned(),
             Some(Subject::Suspension(party)) if is_over(party) => return "the case is closed".to_owned(),
             Some(Subject::Reinstatement(party)) if is_over(party) => return "the suspension has ended".to_owned(),
             _ => {}

@@ -103,7 +103,11 @@ fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static st
             let in_arrears = world.is_overdue(party, body).then(|| ("in_arrears", json!(true)));
             [("body", json!(names.body(body))), ("asked", json!(asked))].into_iter().chain(in_arrears).collect()
         }
-        Event::BecameActive(_, body) | Event::Disqualified(_, body) | Event::BarEnded(_, body) | Event::StoodIn(_, body) => {
+        Event::BecameActive(_, body)
+        | Event::Disqualified(_, body)
+        | Event::BarEnded(_, body)
+        | Event::StoodIn(_, body)
+        | Event::SteppedDown(_, body) => {
             vec![("body", json!(names.body(body)))]
         }
         Event::Complaint(_, body) => vec![("body", json!(body.map(|body| names.body(body))))],
@@ -173,6 +177,9 @@ fn subject_field(names: &Names, subject: Subject) -> Value {
         Subject::Dismissal(party) => json!({ "motion": "dismissal", "party": names.party(party) }),
         Subject::Suspension(party) => json!({ "motion": "suspension", "party": names.party(party) }),
         Subject::Reinstatement(party) => json!({ "motion": "reinstatement", "party": names.party(party) }),
+        Subject::Appointment(party, body) => {
+            json!({ "motion": "appointment", "party": names.party(party), "body": names.body(body) })
+        }
         Subject::Removal(party, body) => json!({ "motion": "removal", "party": names.party(party), "body": names.body(body) }),
         Subject::Change(change) => json!({ "motion": "change", "change": names.scenario.changes[change.idx()].name }),
         Subject::Confirmation(change) => json!({ "motion": "confirmation", "change": names.scenario.changes[change.idx()].name }),

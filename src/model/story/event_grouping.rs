@@ -156,6 +156,7 @@ fn member_and_proposal(event: &Event) -> (Option<PartyId>, Option<ProposalId>) {
         | Event::Disqualified(party, _)
         | Event::BarEnded(party, _)
         | Event::StoodIn(party, _)
+        | Event::SteppedDown(party, _)
         | Event::Complaint(party, _)
         | Event::SeatForfeited(party, _)
         | Event::Elected(party, _) => (Some(party), None),

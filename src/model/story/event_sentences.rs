@@ -132,6 +132,7 @@ impl Scene<'_> {
             Event::StoodIn(_, body) => format!("{who} stand{s} in as {}", self.names.body(body)),
             Event::BallotLapsed(..) => format!("{who} no longer hold{s} a seat, so what they said on it no longer counts"),
             Event::Deputised(..) => format!("{who} act{s} as deputy, because the holder of the office stands aside"),
+            Event::SteppedDown(_, body) => format!("{who} step{s} down from {}", self.names.body(body)),
             Event::Complaint(_, None) => format!("a complaint of misconduct opens a case against {who}"),
             Event::Complaint(_, Some(body)) => format!("a complaint is made against {who} of {}", self.names.body(body)),
             Event::AuditOrdered(body) => format!("the meeting of {} orders the audit", self.names.body(body)),

@@ -204,7 +204,11 @@ pub(super) fn is_minuted(event: &Event) -> bool {
 pub(super) fn change_of(world: &World, motion: ProposalId) -> Option<ChangeId> {
     match world.proposals().subject()[motion.idx()]? {
         Subject::Change(change) | Subject::Confirmation(change) => Some(change),
-        Subject::Dismissal(_) | Subject::Removal(..) | Subject::Suspension(_) | Subject::Reinstatement(_) => None,
+        Subject::Dismissal(_)
+        | Subject::Removal(..)
+        | Subject::Suspension(_)
+        | Subject::Reinstatement(_)
+        | Subject::Appointment(..) => None,
     }
 }
 

@@ -122,10 +122,11 @@ fn describe_restrictions(scenario: &Scenario, stage: &Stage) -> String {
     let or_benefits = if stage.recuses_beneficiaries { " or benefits" } else { "" };
     let recusal = stage.recuses_proposer.then(|| format!("; whoever asks{or_benefits} has no say"));
     let groups = stage.recused_groups.iter().map(|group| format!("; no say for the {}", scenario.people(group.idx())));
+    let quorum = stage.meeting_quorum.map(|quorum| format!("; for this, the quorum is {quorum}"));
     let capacity = stage.at_a_time.map(|n| format!("; {} at a time", counted(n, "request")));
     let rate = stage.one_per.map(|every| format!("; one request every {}", length(scenario.clock, every)));
     let urgency = stage.is_skipped_if_urgent.then(|| "; an emergency skips this".to_owned());
-    recusal.into_iter().chain(groups).chain([capacity, rate, urgency].into_iter().flatten()).collect()
+    recusal.into_iter().chain(groups).chain([quorum, capacity, rate, urgency].into_iter().flatten()).collect()
 }
 
 /// What follows where nothing comes of it, and after it has passed, where that is not what everybody expects.

@@ -38,7 +38,7 @@ impl<'s> World<'s> {
             arrivals, open_proposals, stage_queues, objections, review_shortlist, rounds, incumbents, participation,
             pivot_buffers, treasury, dues, stakes, teams, random_walks,
             funder_influence, sentiment, concerns, exits, capture_monitor, adversary, admission_queue, deadlocks, commitments,
-            instalments, cases, removals, activity, acting_deputies, roster, changes, chronicle, forecast
+            instalments, cases, removals, activity, acting_deputies, appointments, roster, changes, chronicle, forecast
         })
     }
 
@@ -49,7 +49,8 @@ impl<'s> World<'s> {
             rounds: take(&mut self.rounds).map(Rounds::restarted).or_else(|| Rounds::of(self.root)),
             ..emptied!(self as World:
                 parties, proposals, finished_reads, events, arrivals, objections, funder_influence, concerns, exits, dues,
-                capture_monitor, adversary, admission_queue, deadlocks, commitments, instalments, cases, removals, activity, acting_deputies, roster, changes, chronicle;
+                capture_monitor, adversary, admission_queue, deadlocks, commitments, instalments, cases, removals, activity, acting_deputies,
+                appointments, roster, changes, chronicle;
                 states, routes, ideal_points, seats, elected_seats, delegates, drawn_panel, reading_queue, agendas, open_proposals,
                 stage_queues, review_shortlist, incumbents, participation,
                 pivot_buffers, treasury, stakes, teams, random_walks, sentiment, forecast;

@@ -86,6 +86,7 @@ pub struct World<'s> {
     seats: members::seats::Seats,
     deadlocks: decisions::deadlocks::Deadlocks,
     elected_seats: members::elections::ElectedSeats,
+    appointments: members::appointments::Appointments,
     acting_deputies: Vec<(PartyId, folkmoot_base::units::BodyId)>,
     delegates: members::delegated_votes::Delegates,
     drawn_panel: members::drawn_panels::Panel,

@@ -47,7 +47,8 @@ pub struct RoutePower {
 /// A motion to dismiss, suspend or reinstate a member, to remove one from a body, or to change the rules.
 #[derive(Serialize)]
 pub struct MotionSubject {
-    /// The name of the stream: `dismissal`, `suspension`, `reinstatement` or `BODY_removal`; `amendment` for all that change the rules.
+    /// The name of the stream: `dismissal`, `suspension`, `reinstatement`, `BODY_removal` or `BODY_appointment`;
+    /// `amendment` for all that change the rules.
     pub name: String,
     /// The body from which the accused is removed; `None` for any other motion.
     pub removal_from: Option<String>,

@@ -87,7 +87,9 @@ fn cheapest(world: &World, stage: &Stage, row: usize, is_opposed: bool) -> Optio
     }
     let meets =
         world.seats().row(row).body.and_then(|body| scenario.bodies[body.idx()].meets.as_ref()).filter(|_| stage.at_meeting);
-    let quorum = meets.map_or(0, |meets| meets.lowest_quorum().map_or(1, |quorum| quorum.ceil_of(electorate.seats.into())));
+    let quorum = meets.map_or(0, |meets| {
+        stage.meeting_quorum.or(meets.lowest_quorum()).map_or(1, |quorum| quorum.ceil_of(electorate.seats.into()))
+    });
     let alone = |yes: Side| {
         let (count, elapsed) = (Count { yes, ..Count::default() }, Ticks(u32::MAX));
         let facts = Facts { count, elapsed, tabled: stage.at_meeting, ..Facts::all_spoken(electorate) };

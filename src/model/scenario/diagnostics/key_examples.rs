@@ -31,6 +31,7 @@ const EXAMPLE_VALUES: &[(&str, &str)] = &[
     ("bodies.*.limit", "{ request = 30_000 }"),
     ("bodies.*.wallet", "{ amount = 1_000, every = \"90 days\" }"),
     ("bodies.*.wallet.amount", "1_000"),
+    ("bodies.*.elected.confirmed", "{ body = \"board\", kind = \"operational\" }"),
     ("bodies.*.removal", "{ body = \"board\", kind = \"operational\" }"),
     ("bodies.*.complaints", "{ rate = \"1 per 10 years\" }"),
     ("bodies.*.complaints.rate", "\"1 per 10 years\""),

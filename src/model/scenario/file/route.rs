@@ -4,7 +4,7 @@ use super::meetings::WindowsFile;
 use crate::scenario::{Instalments, Limit};
 use folkmoot_base::rules::{self, Resolve};
 use folkmoot_base::units::{Money, Ratio, Weight};
-use folkmoot_base::written::Length;
+use folkmoot_base::written::{Length, Threshold};
 use schemars::JsonSchema;
 use serde::de::{self, Visitor};
 use serde::{Deserialize, Deserializer, Serialize};
@@ -96,6 +96,11 @@ macro_rules! stages {
             /// on any day.
             #[serde(skip_serializing_if = "Option::is_none")]
             pub at: Option<AtFile>,
+            /// Share of the seats that must attend a meeting for it to take up this stage, 0 to 1, instead of the body's
+            /// `meets.quorum`, also when it is reconvened. Absent: the quorum of the meeting.
+            #[serde(default, deserialize_with = "Threshold::read", skip_serializing_if = "Option::is_none")]
+            #[schemars(with = "Option<Threshold>")]
+            pub meeting_quorum: Option<Ratio>,
             /// Who is excluded from this stage: the `proposer`, all `beneficiaries`, a group as in `{ group = "host" }`, or a
             /// list of these. Absent: nobody.
             #[serde(skip_serializing_if = "Option::is_none")]

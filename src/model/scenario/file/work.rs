@@ -31,7 +31,7 @@ pub struct BodyFile {
     pub drawn: Option<DrawnFile>,
     /// Elections that determine which of the body's members hold a seat. Absent: all members hold one.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub elected: Option<Election<String, Length>>,
+    pub elected: Option<Election<String, Length, ProposedFile>>,
     /// Time for which a newcomer can neither vote nor propose in this body; OASIS committees have 60 days. Absent: none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub votes_after: Option<Length>,

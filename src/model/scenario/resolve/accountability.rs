@@ -26,6 +26,9 @@ impl Resolver<'_, '_> {
         for ((name, written), body) in file.bodies.0.iter().zip(bodies) {
             let (path, stream) = (format!("bodies.{name}.removal"), format!("{name}_removal"));
             body.removal = written.removal.as_ref().map(|proposed| self.add_motion_stream(&path, &stream, proposed, sources));
+            let (path, stream) = (format!("bodies.{name}.elected.confirmed"), format!("{name}_appointment"));
+            let confirmed = written.elected.as_ref().and_then(|elected| elected.confirmed.as_ref());
+            body.confirmation = confirmed.map(|proposed| self.add_motion_stream(&path, &stream, proposed, sources));
             body.complaints = written.complaints;
             if written.complaints.is_some() && written.removal.is_none() {
                 let hint = "say how a complaint is decided: `removal = { body = ..., kind = ... }`";

@@ -66,6 +66,7 @@ impl Resolver<'_, '_> {
             wallet: None,
             ex_officio: Vec::new(),
             removal: None,
+            confirmation: None,
             complaints: None,
             groups_in_any_version,
             votes_after: Ticks(0),

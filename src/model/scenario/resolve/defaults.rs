@@ -32,6 +32,8 @@ fn bar_payments_by_motion_kinds(file: &mut ScenarioFile) {
     let in_cases = file.sanctions.iter().flat_map(Sanctions::motions).map(|(_, motion)| motion);
     let motions = in_cases.chain(file.bodies.0.iter().filter_map(|(_, body)| body.removal.as_ref())).map(|motion| &motion.kind);
     let motions = motions.chain(file.changes.0.iter().filter_map(|(_, change)| Some(&change.proposed.as_ref()?.kind)));
+    let confirmations = file.bodies.0.iter().filter_map(|(_, body)| body.elected.as_ref()?.confirmed.as_ref());
+    let motions = motions.chain(confirmations.map(|motion| &motion.kind));
     let work = file.cells.0.iter().filter_map(|(_, cell)| Some(&cell.work.as_ref()?.kind));
     let streams = file.proposals.0.iter().map(|(_, stream)| &stream.kind);
     let used: Vec<&String> = work.chain(streams).chain(file.adversary.iter().map(|adversary| &adversary.kind)).collect();

@@ -3,6 +3,7 @@
 use super::Resolver;
 use super::routes::Participants;
 use super::weight::may_have_weight;
+use crate::scenario::ProposedFile;
 use crate::scenario::file::{BodyFile, DrawnFile, Length};
 use folkmoot_base::rules::election::{Election, Recall};
 use folkmoot_base::rules::route::Decider;
@@ -66,7 +67,7 @@ impl Resolver<'_, '_> {
     }
 
     /// How seats are filled.
-    pub(super) fn resolve_election(&mut self, body: &str, elected: &Election<String, Length>) -> Election {
+    pub(super) fn resolve_election(&mut self, body: &str, elected: &Election<String, Length, ProposedFile>) -> Election {
         let path = format!("bodies.{body}.elected");
         self.check_positive(&format!("{path}.seats"), "seat", Some(elected.seats), "");
         self.check_positive(&format!("{path}.per_group_at_most"), "seat", elected.per_group_at_most, "omit the key for no cap");
@@ -86,6 +87,7 @@ impl Resolver<'_, '_> {
         self.check_by_elections(&path, elected);
         self.check_electors_meet(&path, elected);
         Election {
+            confirmed: elected.confirmed.as_ref().map(drop),
             at: elected.at,
             per_group_at_most: elected.per_group_at_most,
             by_election_below: elected.by_election_below,
@@ -104,7 +106,7 @@ impl Resolver<'_, '_> {
         }
     }
 
-    fn check_by_elections(&mut self, path: &str, elected: &Election<String, Length>) {
+    fn check_by_elections(&mut self, path: &str, elected: &Election<String, Length, ProposedFile>) {
         let keys = [("co_opted_by", elected.co_opted_by.is_some()), ("by_election_below", elected.by_election_below.is_some())];
         for (key, _) in keys.into_iter().filter(|(_, is_set)| *is_set && elected.by_election.is_none()) {
             let hint = "add the time that it takes to fill a vacancy, as in `by_election = \"30 days\"`";
@@ -116,7 +118,7 @@ impl Resolver<'_, '_> {
         }
     }
 
-    fn check_electors_meet(&mut self, path: &str, Election { at, by, .. }: &Election<String, Length>) {
+    fn check_electors_meet(&mut self, path: &str, Election { at, by, .. }: &Election<String, Length, ProposedFile>) {
         let bodies = self.file.bodies.0.iter().map(|(name, body)| (name, body.meets.is_some()));
         let mut all = bodies.chain(self.file.cells.0.iter().map(|(name, cell)| (name, cell.meets.is_some())));
         if at.is_some() && self.is_fully_parsed && all.any(|(name, meets)| name == by && !meets) {

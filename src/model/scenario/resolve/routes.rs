@@ -132,6 +132,7 @@ impl Resolver<'_, '_> {
             chair: stage.vote.as_ref().and_then(|vote| self.resolve_chair(path, vote.casting_vote.as_deref()?, decider, seats)),
             chair_office: stage.vote.as_ref().and_then(|vote| self.chair_office(vote.casting_vote.as_deref()?)),
             optional: stage.optional,
+            meeting_quorum: stage.meeting_quorum,
             is_skipped_if_urgent: false,
             at_a_time: stage.at_a_time,
             one_per: stage.one_per.map(|length| self.positive_ticks(&format!("{path}.one_per"), length)),
@@ -237,6 +238,10 @@ impl Resolver<'_, '_> {
     fn check_meeting_required(&mut self, path: &str, stage: &StageFile, mechanism: &Mechanism, meets: bool) {
         let body = stage.decider().unwrap_or("nobody");
         let has_no_end = mechanism.needs_meeting();
+        if stage.meeting_quorum.is_some() && stage.at != Some(AtFile::Meeting) {
+            let message = "expected a stage that is decided at a meeting, found one that is decided on any day";
+            self.error_hint(&format!("{path}.meeting_quorum"), message, "write `at = \"meeting\"`, or remove `meeting_quorum`");
+        }
         if has_no_end && !meets {
             let message = format!("expected a `period`, or a body that meets, found neither for `{body}`");
             self.error_hint(&format!("{path}.vote"), message, format!("add `period = \"7 days\"`, or `meets` to `{body}`"));

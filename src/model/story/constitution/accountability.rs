@@ -115,7 +115,15 @@ impl TextRenderer<'_> {
             )
             .then(approval)
             .then(wallet)
+            .then(body.confirmation.map(|source| self.confirmation_clause(source)))
             .then(removal)
+    }
+
+    fn confirmation_clause(&self, source: SourceId) -> Prose {
+        Prose::of("after the first election, a winner takes the seat only once confirmed")
+            .and(self.motion_text(source, "confirm"))
+            .and("the candidate has no say on the motion; if it fails, the runner-up is put forward, and without one the seat stays vacant")
+            .and("meanwhile an outgoing holder who stood again stays in office, until refused or replaced")
     }
 
     pub(super) fn sanctions_chapter(&self) -> Chapter {

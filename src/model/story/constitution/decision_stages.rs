@@ -7,8 +7,8 @@ use crate::story::words::{decisions, ground, joined, list, times};
 use folkmoot_base::rules::route::{Decider, Ending, Judge, Next, Stage};
 use folkmoot_base::rules::{Article, Asks};
 use folkmoot_base::text::count;
-use folkmoot_base::text::{Prose, counted, is_plural};
-use folkmoot_base::units::{BodyId, GroupId, KindId, Money, Weight};
+use folkmoot_base::text::{Prose, at_least, counted, exact_part, is_plural};
+use folkmoot_base::units::{BodyId, GroupId, KindId, Money, Ratio, Weight};
 
 impl TextRenderer<'_> {
     /// What holds for every kind of decision.
@@ -141,6 +141,7 @@ impl TextRenderer<'_> {
                     .optional
                     .map(|share| format!("this step is optional: {share} of proposals are taken to it, and the others skip it")),
             )
+            .and_any(stage.meeting_quorum.map(meeting_quorum_text))
             .and_if(stage.is_skipped_if_urgent, "an emergency skips this step")
             .and_if(stage.recuses_proposer, "its proposer has no say")
             .and_if(stage.recuses_beneficiaries, "nobody who benefits from it has a say")
@@ -266,5 +267,15 @@ impl TextRenderer<'_> {
                 Some(again.and(format!("if it has been revised {often} already, it is withdrawn instead")))
             }
         }
+    }
+}
+
+fn meeting_quorum_text(quorum: Ratio) -> String {
+    match quorum.num {
+        0 => "a meeting takes this step however few are present".to_owned(),
+        _ => format!(
+            "whatever its usual quorum, a meeting takes this step if, and only if, {} of its members are present",
+            at_least(quorum, exact_part)
+        ),
     }
 }

@@ -10,6 +10,7 @@ use crate::world::attention::readers::Flags;
 use crate::world::attention::reading::JudgementContext;
 use crate::world::decisions::slot::Slot;
 use folkmoot_base::dice::{Key, Purpose};
+use folkmoot_base::rules::Stage;
 use folkmoot_base::units::{BodyId, PartyId, Ratio, Tick, Ticks};
 
 /// The agenda of every body, and who is present at the meeting under way.
@@ -176,17 +177,22 @@ impl World<'_> {
         let base = still_there + if meets.convening.counts_vacancies { self.n_vacant_offices(id) } else { 0 };
         let reaches = |quorum: Option<Ratio>| quorum.is_none_or(|quorum| quorum.is_reached_by(u64::from(present), base));
         let (rules, is_quorate) = (&meets.convening, first.is_some() && reaches(meets.quorum));
+        let has_notice = first.flatten().max(second);
         let second = second.filter(|_| reaches(rules.reconvene.map_or(meets.quorum, |reconvene| reconvene.quorum)));
         let notified_by = first.flatten().filter(|_| is_quorate).max(second);
         self.events.push(Event::Met(id, present, is_quorate || second.is_some()));
-        if (is_quorate || second.is_some()) && present > 0 {
-            let mut slots = meets.slots.unwrap_or(u32::MAX);
+        let (is_held, mut slots) = ((is_quorate || second.is_some()) && present > 0, meets.slots.unwrap_or(u32::MAX));
+        if is_held {
             self.hear_objections(id, &mut slots);
-            self.handle_agenda(id, slots, notified_by, rules.is_notice_waivable && u64::from(present) == still_there);
-            if self.agendas.audit == AuditOrder::Before(id) {
-                self.agendas.audit = AuditOrder::Ordered;
-                self.events.push(Event::AuditOrdered(id));
-            }
+        }
+        let admits = |stage: &Stage| match stage.meeting_quorum {
+            None => is_held.then_some(notified_by),
+            own => reaches(own).then_some(has_notice),
+        };
+        self.handle_agenda(id, slots, admits, rules.is_notice_waivable && u64::from(present) == still_there);
+        if is_held && self.agendas.audit == AuditOrder::Before(id) {
+            self.agendas.audit = AuditOrder::Ordered;
+            self.events.push(Event::AuditOrdered(id));
         }
         self.agendas.bodies[id.idx()].n_canvassed = 0;
         let reconvene = rules.reconvene.filter(|reconvene| is_regular || !reconvene.is_regular_only);
@@ -286,14 +292,19 @@ impl World<'_> {
     }
 
     /// Deals with the oldest items that somebody present may act on; the others wait and take no slot. Everybody present who may
-    /// act on an item has read it then, and speaks. An item that came after `notified_by` waits, unless the members waive notice.
-    fn handle_agenda(&mut self, body: BodyId, slots: u32, notified_by: Option<Tick>, waives_notice: bool) {
-        let World { agendas, seats, states, proposals, reading_queue, finished_reads, events, rng: dice, parties, .. } = self;
+    /// act on an item has read it then, and speaks.
+    ///
+    /// * `admits`: `None` for a stage whose quorum is missed; else the tick by which an item must have come, unless notice is waived.
+    fn handle_agenda(&mut self, body: BodyId, slots: u32, admits: impl Fn(&Stage) -> Option<Option<Tick>>, waives_notice: bool) {
+        let World {
+            agendas, seats, routes, states, proposals, reading_queue, finished_reads, events, rng: dice, parties, ..
+        } = self;
         let minds = JudgementContext { scenario: self.scenario, dice, parties, proposals };
         let mut left = slots;
         for slot in &agendas.bodies[body.idx()].items {
             let state = &mut states[slot.idx()];
             let proposal = state.proposal;
+            let Some(notified_by) = admits(&routes[slot.idx()][state.stage_state.stage.idx()]) else { continue };
             let is_late = Some(state.stage_state.opened) > notified_by;
             if is_late && !waives_notice {
                 continue;

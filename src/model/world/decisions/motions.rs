@@ -21,6 +21,8 @@ pub enum Subject {
     Suspension(PartyId),
     /// Ending the suspension of a member.
     Reinstatement(PartyId),
+    /// Confirming the appointment of a member to a body.
+    Appointment(PartyId, BodyId),
 }
 
 impl Subject {
@@ -69,7 +71,11 @@ impl World<'_> {
         let (source, number) = (&self.scenario.sources[id.idx()], self.arrivals[id.idx()].take_number());
         // Errors of judgement belong to a change: a retry draws no new ones, and a confirmation does.
         let draws = match motion.subject {
-            Subject::Dismissal(_) | Subject::Removal(..) | Subject::Suspension(_) | Subject::Reinstatement(_) => number,
+            Subject::Dismissal(_)
+            | Subject::Removal(..)
+            | Subject::Suspension(_)
+            | Subject::Reinstatement(_)
+            | Subject::Appointment(..) => number,
             Subject::Change(_) => 0,
             Subject::Confirmation(_) => 1,
         };
@@ -94,7 +100,7 @@ impl World<'_> {
     pub(in crate::world) fn is_concerned(&self, subject: Subject, party: PartyId) -> bool {
         match subject {
             Subject::Dismissal(_) | Subject::Suspension(_) | Subject::Reinstatement(_) => self.cases.is_charged(party),
-            Subject::Removal(accused, _) => party == accused,
+            Subject::Removal(member, _) | Subject::Appointment(member, _) => party == member,
             Subject::Change(_) | Subject::Confirmation(_) => false,
         }
     }

@@ -47,7 +47,7 @@ pub(super) fn is_same_way(routes: [&Route; 2], cost: Money) -> bool {
             (
                 people,
                 (at_a_time, one_per, lapses_after, judging, on_pass, on_block, on_lapse, stage.guard.only_escalated),
-                (stage.optional, stage.is_skipped_if_urgent, stage.chair_office, &stage.recused_groups),
+                (stage.optional, stage.is_skipped_if_urgent, stage.chair_office, &stage.recused_groups, stage.meeting_quorum),
             )
         })
     });

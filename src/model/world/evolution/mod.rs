@@ -125,7 +125,13 @@ impl<'s> World<'s> {
                         if outcome == Outcome::Executed { Phase::Passed } else { self.resting(id) };
                 }
                 Some(Subject::Confirmation(id)) => self.settle_confirmation(id, outcome == Outcome::Executed),
-                Some(Subject::Dismissal(_) | Subject::Removal(..) | Subject::Suspension(_) | Subject::Reinstatement(_))
+                Some(
+                    Subject::Dismissal(_)
+                    | Subject::Removal(..)
+                    | Subject::Suspension(_)
+                    | Subject::Reinstatement(_)
+                    | Subject::Appointment(..),
+                )
                 | None => {}
             }
         }

@@ -203,6 +203,7 @@ impl World<'_> {
         }
         self.settle_suspension_motions();
         self.apply_removals();
+        self.apply_confirmations();
     }
 
     /// Opens a case for each member with a finding and none open, and takes the first steps. Returns whether seats may have changed.

@@ -140,7 +140,7 @@ impl<'s> World<'s> {
         self.schedule_by_election(body);
     }
 
-    fn empty_office(&mut self, body: BodyId, place: usize) {
+    pub(super) fn empty_office(&mut self, body: BodyId, place: usize) {
         let (office, now) = (&mut self.elected_seats.offices[body.idx()][place], self.now);
         office.n_missed = 0;
         if let Some(service) = office.holder.take().and_then(|party| self.service_mut(party, body)) {
@@ -154,9 +154,10 @@ impl<'s> World<'s> {
         let is_for_any = elected.by_election_below.is_none() || elected.co_opted_by.is_some();
         let is_needed = is_for_any || elected.is_depleted(self.elected_seats.holders(body).count());
         let Some(delay) = elected.by_election.filter(|_| is_needed) else { return };
-        let vacant = self.elected_seats.offices[body.idx()].iter_mut().filter(|office| office.holder.is_none());
-        for office in vacant.filter(|office| office.term_ends.is_some()) {
-            office.next_election = office.next_election.min(self.now + delay);
+        for (place, office) in self.elected_seats.offices[body.idx()].iter_mut().enumerate() {
+            if office.holder.is_none() && office.term_ends.is_some() && !self.appointments.is_pending(body, place) {
+                office.next_election = office.next_election.min(self.now + delay);
+            }
         }
     }
 
@@ -227,10 +228,18 @@ impl<'s> World<'s> {
         let offices = &self.elected_seats.offices[body.idx()];
         let co_opted_until = self.co_opting_body(body).and(offices.iter().filter_map(|office| office.term_ends).min());
         let is_regular = offices.iter().any(|office| office.term_ends.is_none_or(|end| end <= now));
+        let is_first = self.elected_seats.mandates[body.idx()].is_none();
+        let needs_confirmation = self.scenario.bodies[body.idx()].confirmation.is_some() && !is_first;
         for place in 0..offices.len() {
-            if self.elected_seats.offices[body.idx()][place].next_election <= now {
+            let Office { holder, next_election, .. } = self.elected_seats.offices[body.idx()][place];
+            let stood = || ranking.iter().any(|seat| Some(self.seats.chair(body, *seat)) == holder);
+            if next_election <= now && !(needs_confirmation && stood()) {
+                self.events.extend(holder.filter(|_| needs_confirmation).map(|party| Event::SteppedDown(party, body)));
                 self.empty_office(body, place);
             }
+        }
+        if needs_confirmation {
+            self.list_candidates(body, ranking);
         }
         if !self.defer_premature_election(body) {
             if is_regular || !ranking.is_empty() {
@@ -238,13 +247,13 @@ impl<'s> World<'s> {
                 self.events.push(Event::ElectionHeld(body, n_open, n_candidates, n_voters));
                 self.renew_mandate(body);
             }
-            self.fill_open_offices(body, ranking, co_opted_until);
+            self.fill_open_offices(body, ranking, co_opted_until, needs_confirmation);
             self.schedule_by_election(body);
         }
         self.update_seats(now);
     }
 
-    fn fill_open_offices(&mut self, body: BodyId, ranking: &[usize], co_opted_until: Option<Tick>) {
+    fn fill_open_offices(&mut self, body: BodyId, ranking: &[usize], co_opted_until: Option<Tick>, needs_confirmation: bool) {
         let (mut ranking, mut n_filled) = (ranking.iter(), 0);
         for place in 0..self.elected_seats.offices[body.idx()].len() {
             let before = self.elected_seats.offices[body.idx()][place];
@@ -253,17 +262,27 @@ impl<'s> World<'s> {
             }
             let term_ends = self.end_of_next_term(body, &before, n_filled);
             let next_election = co_opted_until.unwrap_or(term_ends);
-            let holder =
-                ranking.by_ref().map(|seat| self.seats.chair(body, *seat)).find(|party| self.n_places_for(*party, body) > 0);
-            self.elected_seats.offices[body.idx()][place] =
-                Office { holder, term_ends: Some(term_ends), next_election, n_missed: 0 };
-            n_filled += 1;
-            let Some(party) = holder else { continue };
             // The rest of another's term does not count towards a term limit.
-            self.note_start_of_service(party, body, (before.term_ends != Some(term_ends)).then_some(term_ends));
-            self.note_end_of_service(party, body, next_election);
-            self.events.push(Event::Elected(party, body));
+            let is_new_term = before.term_ends != Some(term_ends);
+            self.elected_seats.offices[body.idx()][place] = Office { term_ends: Some(term_ends), next_election, ..before };
+            n_filled += 1;
+            let mut candidates = ranking.by_ref().map(|seat| self.seats.chair(body, *seat));
+            if needs_confirmation {
+                self.await_confirmation(body, place, is_new_term);
+            } else if let Some(party) = candidates.find(|party| self.n_places_for(*party, body) > 0) {
+                self.take_office(party, (body, place), is_new_term);
+            }
         }
+    }
+
+    /// A party takes a seat whose term has been set.
+    pub(super) fn take_office(&mut self, party: PartyId, (body, place): (BodyId, usize), is_new_term: bool) {
+        let office = &mut self.elected_seats.offices[body.idx()][place];
+        (office.holder, office.n_missed) = (Some(party), 0);
+        let Office { term_ends, next_election, .. } = *office;
+        self.note_start_of_service(party, body, term_ends.filter(|_| is_new_term));
+        self.note_end_of_service(party, body, next_election);
+        self.events.push(Event::Elected(party, body));
     }
 
     /// A body whose members or electors have not come yet holds its first election when they have. Returns whether it waits.

@@ -1,6 +1,7 @@
 //! Members: their traits and seats, how their voting weight and satisfaction change, and when they protest or leave.
 
 pub(super) mod activity;
+pub(super) mod appointments;
 mod candidacy;
 pub(super) mod cases;
 mod complaints;

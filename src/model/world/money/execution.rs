@@ -10,7 +10,10 @@ use folkmoot_base::units::{Money, ProposalId};
 impl World<'_> {
     /// Returns whether [`World::execute_accepted`] has anything to look at.
     pub(crate) fn has_outcomes_to_settle(&self) -> bool {
-        self.open_proposals.has_outcomes() || self.cases.has_pending() || self.removals.has_pending()
+        self.open_proposals.has_outcomes()
+            || self.cases.has_pending()
+            || self.removals.has_pending()
+            || self.appointments.has_pending()
     }
 
     /// Carries out what was accepted today: money is committed, the course moves, work is queued. That of a suspended proposer
