@@ -151,10 +151,11 @@ fn year(text: &str) -> Year {
 }
 
 #[test]
-fn whoever_held_a_seat_when_a_proposal_came_has_a_say_in_the_choice() {
+fn those_in_office_on_the_last_day_of_a_round_choose() {
     let seen = year(&turns("1_000", "0%"));
     assert!(seen.ballots.len() >= 12, "{seen:#?}");
-    assert!(seen.ballots.values().skip(1).all(|who| who.len() == 6), "both camps choose: {seen:#?}");
+    assert!(seen.ballots.values().all(|who| who.len() == 3), "one camp chooses: {seen:#?}");
+    assert!(seen.passed > 5, "their ballots count, although their term ends that night: {seen:#?}");
 }
 
 #[test]
@@ -167,10 +168,10 @@ fn one_ballot_over_many_proposals_is_one_ballot() {
 }
 
 #[test]
-fn a_quorum_counts_all_who_have_a_say_on_anything_that_is_compared() {
+fn the_quorum_of_a_choice_counts_all_who_have_a_say() {
     // Three of six fill in a ballot where the first camp has no time to read.
     for (attention, quorum, passes) in [("0", "50%", true), ("0", "60%", false), ("1_000", "60%", true)] {
-        let seen = year(&turns(attention, quorum));
+        let seen = year(&turns(attention, quorum).replace("elected =", "# elected ="));
         assert_eq!(seen.passed > 5, passes, "attention {attention}, quorum {quorum}: {seen:#?}");
         assert_eq!(seen.passed > 0, passes, "attention {attention}, quorum {quorum}: {seen:#?}");
     }

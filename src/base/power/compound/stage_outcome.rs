@@ -43,6 +43,7 @@ impl From<Assembly> for Participants {
 
 /// How a coalition comes by seats.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[expect(clippy::large_enum_variant, reason = "its variants are public, and few values exist at a time")]
 pub enum Seating {
     /// Its members hold them.
     Own,

@@ -13,8 +13,8 @@ impl World<'_> {
         for at in 0..self.open_proposals.open().len() {
             let slot = self.open_proposals.open()[at];
             let (state, stage) = (self.stage_state(slot), self.stage(slot));
-            let is_over = !state.live || stage.mechanism.clock().is_some() && state.closes <= self.now;
-            if is_over || state.has_deputies || stage.mechanism.is_alone() {
+            let has_period = stage.mechanism.clock().is_some() || stage.mechanism.is_joint();
+            if !state.live || has_period && state.closes <= self.now || state.has_deputies || stage.mechanism.is_alone() {
                 continue;
             }
             if let Some(body) = self.seats.row(state.row).body.filter(|body| self.scenario.follows_seats(stage, *body)) {

@@ -30,7 +30,7 @@ impl Subject {
     pub(crate) fn case_against(self) -> Option<PartyId> {
         match self {
             Subject::Dismissal(party) | Subject::Suspension(party) | Subject::Reinstatement(party) => Some(party),
-            Subject::Removal(..) | Subject::Change(_) | Subject::Confirmation(_) => None,
+            Subject::Removal(..) | Subject::Appointment(..) | Subject::Change(_) | Subject::Confirmation(_) => None,
         }
     }
 }
