@@ -2,16 +2,19 @@
 //!
 //! Of the stakes the square root is taken: with attention in proportion to them, turnout in a token vote went from 5 to 28 %.
 
-use crate::scenario::{Pays, Scenario, Source};
+use crate::scenario::{Pays, Scenario, Source, Wallet};
 use crate::world::World;
 use crate::world::attention::readers::Flags;
 use crate::world::attention::reading_queue::ReadingAssignment;
 use crate::world::decisions::slot::Slot;
 use folkmoot_base::math;
-use folkmoot_base::units::{Money, PartyId, share_of};
+use folkmoot_base::units::{BodyId, Money, PartyId, share_of};
 
 /// Stakes above this share strain the funds no further; it keeps the strain finite.
 const MAX_STRAINING_STAKES: f64 = 0.999;
+
+/// How far members look ahead to the top-ups of a wallet; assumed.
+const DAYS_OF_FORESIGHT: f64 = 366.0;
 
 /// Readers keep their pace until the urgency has changed by this factor, so that not every payment reschedules all of them.
 const NOTICEABLE_URGENCY_FACTOR: f64 = 1.1;
@@ -53,18 +56,25 @@ impl World<'_> {
         let asks = self.treasury.is_limited() && source.pays != Pays::Nothing;
         let share = |of: Money| if asks { share_of(cost.major(), of.major()).map_or(1.0, |share| share.min(1.0)) } else { 0.0 };
         let at_hand = self.treasury.at_hand();
-        let payer_stakes = share(match self.scenario.wallet_of(source) {
-            Some(body) => self.treasury.wallet_of(body),
-            None => at_hand - self.treasury.in_wallets(),
-        });
+        let (wallet, outside) = (self.scenario.wallet_of(source), at_hand - self.treasury.in_wallets());
+        let payer = wallet.map_or(outside, |body| self.treasury.wallet_of(body));
+        let to_come = wallet.map_or(Money(0), |body| self.yearly_top_ups(body).min(outside));
+        let payer_stakes = share(payer);
         // Money for a wallet or a budget stays in the organisation: it strains the funds when a later proposal spends it.
         let spends = cost > Money(0) && source.pays != Pays::Budgets;
         Scrutiny {
             stakes: share(at_hand),
             payer_stakes,
             need: 1.0 / urgency(self.scenario, payer_stakes, self.parties.distrust[proposer.idx()]),
-            strain: if spends { strain(self.scenario, payer_stakes) } else { 0.0 },
+            strain: if spends { strain(self.scenario, share(payer + to_come)) } else { 0.0 },
         }
+    }
+
+    /// Returns the most that a body's wallet is topped up with in a year.
+    fn yearly_top_ups(&self, body: BodyId) -> Money {
+        let Some(Wallet { amount, every: Some(every) }) = self.scenario.bodies[body.idx()].wallet else { return Money(0) };
+        let clock = self.scenario.clock;
+        Money(amount.0.saturating_mul((DAYS_OF_FORESIGHT / clock.days(every.ticks(clock))) as u64))
     }
 
     /// The morning, before anybody reads: open requests are weighed again if money, rules or trust have changed.
