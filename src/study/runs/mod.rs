@@ -22,4 +22,4 @@ pub use replicate::{Dates, Run, Status, Worker, said};
 
 /// Version of the model, independent of the crate's version. The same scenario, seed and model version give the same results; any
 /// change to the results of an unchanged scenario takes a new model version.
-pub const MODEL_VERSION: &str = "0.4.0";
+pub const MODEL_VERSION: &str = "0.5.0";
