@@ -87,6 +87,8 @@ pub const METRICS: [&str; 86] = [
     "dismissed",
     "dismissed_honest",
     "suspended_days_honest",
+    "dismissed_innocent",
+    "suspended_days_innocent",
     "formal_power_top",
     "swung_share_top",
     "funder_dependence",

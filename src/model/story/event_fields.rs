@@ -7,7 +7,7 @@ use super::words;
 use crate::event::{Event, Outcome};
 use crate::world::{Closing, Subject, World};
 use folkmoot_base::rules::choice::{Mark, WHOLE};
-use folkmoot_base::units::{Money, ProposalId, Tick};
+use folkmoot_base::units::{ChangeId, Money, ProposalId, Tick};
 use serde_json::{Map, Value, json};
 
 /// One object: `day`, `tick`, `event`; `proposal`, `party` and a motion's `subject` where there are any; then
@@ -45,6 +45,7 @@ pub fn name(event: &Event) -> String {
 fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static str, Value)> {
     let scenario = names.scenario;
     let money = |amount: Money| json!(amount.major());
+    let changed = |change: ChangeId| ("change", json!(scenario.changes[change.idx()].name));
     match *event {
         Event::KeptBack(source) => vec![("source", json!(scenario.sources[source.idx()].name))],
         Event::Submitted(p) => submission_fields(names, world, p),
@@ -85,22 +86,16 @@ fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static st
         }
         Event::OverLimit(_, control) => vec![("control", json!(names.spending_control(control)))],
         Event::Observed(change, indicator, value) => {
-            vec![("change", json!(scenario.changes[change.idx()].name)), ("indicator", json!(indicator)), ("value", json!(value))]
+            vec![changed(change), ("indicator", json!(indicator)), ("value", json!(value))]
         }
         Event::Surveyed(change, unhappy, answered) => {
-            vec![
-                ("change", json!(scenario.changes[change.idx()].name)),
-                ("unhappy", json!(unhappy)),
-                ("answered", json!(answered)),
-            ]
+            vec![changed(change), ("unhappy", json!(unhappy)), ("answered", json!(answered))]
         }
-        Event::ChangeBegan(change) | Event::ChangeExpired(change) | Event::ChangeConfirmed(change) => {
-            vec![("change", json!(scenario.changes[change.idx()].name))]
-        }
+        Event::ChangeBegan(change) | Event::ChangeExpired(change) | Event::ChangeConfirmed(change) => vec![changed(change)],
         Event::Joined(party) => vec![("group", json!(names.group(world.parties().group()[party.idx()])))],
         Event::Transferred(_, to) => vec![("becomes", json!(names.party(to)))],
         Event::BecameInactive(party, body, asked) => {
-            let in_arrears = world.is_overdue(party, body).then(|| ("in_arrears", json!(true)));
+            let in_arrears = world.is_overdue(party, body).then_some(("in_arrears", json!(true)));
             [("body", json!(names.body(body))), ("asked", json!(asked))].into_iter().chain(in_arrears).collect()
         }
         Event::BecameActive(_, body)
