@@ -120,7 +120,7 @@ impl World<'_> {
             let regular = self.regular_meeting(id);
             if (regular.is_some() || special.or(reconvened).is_some()) && !self.is_body_absent(id) {
                 let subject = regular.unwrap_or_else(|| self.dated_meeting(id));
-                self.gather_attendees(id, meets, subject);
+                self.gather_attendees(id, meets, subject, false);
                 self.note_attendance(id, subject);
                 let notified_by = regular.and_then(|_| now.0.checked_sub(meets.convening.notice.0)).map(Tick).max(special);
                 if regular.is_some()
@@ -248,7 +248,7 @@ impl World<'_> {
 
     /// Finds who comes to a meeting of a body today, whether that is a regular one or not.
     pub(in crate::world) fn gather_todays_attendees(&mut self, id: BodyId, meets: &Meetings) {
-        self.gather_attendees(id, meets, self.regular_meeting(id).unwrap_or_else(|| self.dated_meeting(id)));
+        self.gather_attendees(id, meets, self.regular_meeting(id).unwrap_or_else(|| self.dated_meeting(id)), true);
     }
 
     fn dated_meeting(&self, id: BodyId) -> Key {
@@ -261,14 +261,16 @@ impl World<'_> {
         self.scenario.organisation.adversary.is_some() && business.any(|slot| self.is_paid_for(party, slot))
     }
 
-    fn gather_attendees(&mut self, id: BodyId, meets: &Meetings, subject: Key) {
+    /// * `is_for_election`: insiders miss none.
+    fn gather_attendees(&mut self, id: BodyId, meets: &Meetings, subject: Key, is_for_election: bool) {
         let mut roster = self.agendas.roster.emptied();
         for run in self.seats.runs(id) {
             let attendance = self.scenario.groups[run.group].attendance(&self.scenario.bodies[id.idx()], meets).value();
             let mut stream = self.rng.stream(Purpose::Attendance, subject, self.scenario.groups[run.group].key, 0);
             for k in 0..run.len {
                 let party = PartyId(run.first.0 + k);
-                let comes = stream.uniform() < attendance || self.is_paid_to_attend(party, id);
+                let is_paid = || is_for_election && self.parties.bought[party.idx()] || self.is_paid_to_attend(party, id);
+                let comes = stream.uniform() < attendance || is_paid();
                 if comes && self.parties.active[party.idx()] && self.seats.is_held(id, run.seat + k) {
                     roster.push(party);
                 }
