@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::fs;
 
 /// The columns, in order.
-pub const METRICS: [&str; 86] = [
+pub const METRICS: [&str; 88] = [
     "decisions_per_month",
     "delivered_value_per_month",
     "delay_median_days",
