@@ -283,3 +283,28 @@ fn the_runner_up_is_put_forward_when_a_winner_is_refused() {
     assert_eq!(days_of_taking_office(&run), [0; 5]);
     assert_eq!(run.days(|event| matches!(event, Event::SteppedDown(..))).len(), 5);
 }
+
+#[test]
+fn a_deputy_is_called_in_when_the_last_member_with_a_say_leaves() {
+    // In some runs the board is the officer and one recused employee.
+    let scenario = edited(
+        ASSOCIATION,
+        &[
+            ("people.members.seats", "['members']"),
+            ("people.officer.seats", "['signer', 'board']"),
+            ("people.host.seats", "['committee', 'board']"),
+            ("people.vice.seats", "['vice', 'board']"),
+            ("bodies.board.elected", "{ by = 'members', seats = 2, term = '1 year' }"),
+            ("bodies.board.deputy", "'vice'"),
+            (ROUTE, "[{ council = { body = 'board', approvals = 1 }, recuse = { group = 'host' } }]"),
+            ("changes.resignation", "{ at = '30 days', does = [{ leaves = { group = 'officer' } }] }"),
+        ],
+    );
+    let mut n_called_in = 0;
+    for run in runs(&scenario, 12) {
+        assert_eq!(run.days(|event| matches!(event, Event::TookPart(_, _, 0))).len(), 0);
+        n_called_in +=
+            run.days(|event| matches!(event, Event::Deputised(_, ProposalId(0)))).iter().filter(|day| **day >= 30).count();
+    }
+    assert!(n_called_in > 0);
+}

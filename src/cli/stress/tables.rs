@@ -44,6 +44,8 @@ pub fn attach<'a>(output: Output<'a>, holes: &Holes, remedies: Option<&Remedies>
             burden.suspended_days_honest,
             remedy.burden_under_attack.and_then(|burden| burden.dismissed_honest),
             remedy.burden_under_attack.and_then(|burden| burden.suspended_days_honest),
+            burden.dismissed_innocent,
+            burden.suspended_days_innocent,
         ];
         let sets = Line::new("stress FILE").sets(&remedy.change.edits).0;
         [letter, name(remedy), sets].into_iter().chain(attacked.into_iter().chain(unattacked).flat_map(interval_cells)).collect()
@@ -51,7 +53,7 @@ pub fn attach<'a>(output: Output<'a>, holes: &Holes, remedies: Option<&Remedies>
     let means = "old_damage,same_means_damage,damage,price,relief,\
         delay_median_censored_days,delay_p90_censored_days,good_blocked_share,harm_passed_share,\
         unfunded_share,delivered_value_per_month,delivery_delay_median_days,control_cost,dismissed_honest,suspended_days_honest,\
-        dismissed_honest_under_attack,suspended_days_honest_under_attack";
+        dismissed_honest_under_attack,suspended_days_honest_under_attack,dismissed_innocent,suspended_days_innocent";
     with_attacks(output, &attacks)
         .file(CHANGES_FILE, csv_table(csv_header("change,words,command", means).chain(lettered(remedies).map(row))))
 }

@@ -24,7 +24,9 @@ pub(super) fn measure(request: &RunRequest, other: &Scenario, folder: &Folder, c
     // Rules that mean nothing without an adversary have no such effect.
     let Some((without, with)) = honest(other).zip(honest(request.scenario)) else { return Ok(()) };
     let (known, waits, controls) = (Columns::of(&without), wait_metrics_of_rule(&with, &without), control_metrics([&with]));
-    let is_compared = |id: &String| METRICS.contains(&id.as_str()) || waits.contains(id) || controls.contains(&id.as_str());
+    // The table also keeps the rows on honest members that summaries replace by those on the innocent.
+    let is_control = |id: &str| controls.contains(&id.replace("_honest", "_innocent").as_str());
+    let is_compared = |id: &String| METRICS.contains(&id.as_str()) || waits.contains(id) || is_control(id);
     let columns = Vec::from_iter(known.all().filter(|column| is_compared(&column.id)));
     let ids = Vec::from_iter(columns.iter().map(|column| column.id.clone()));
     let (stop, replicates) = (context.stop, request.replicates.min(BESIDE));

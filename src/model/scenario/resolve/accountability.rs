@@ -28,6 +28,11 @@ impl Resolver<'_, '_> {
             body.removal = written.removal.as_ref().map(|proposed| self.add_motion_stream(&path, &stream, proposed, sources));
             let (path, stream) = (format!("bodies.{name}.elected.confirmed"), format!("{name}_appointment"));
             let confirmed = written.elected.as_ref().and_then(|elected| elected.confirmed.as_ref());
+            if confirmed.is_some_and(|motion| motion.body == *name) && body.elected.is_some_and(|elected| elected.seats == 1) {
+                let message =
+                    format!("expected another body, found `{name}` itself, whose one holder cannot move its own confirmation");
+                self.error_hint(&format!("{path}.body"), message, "name the body that confirms the appointment");
+            }
             body.confirmation = confirmed.map(|proposed| self.add_motion_stream(&path, &stream, proposed, sources));
             body.complaints = written.complaints;
             if written.complaints.is_some() && written.removal.is_none() {

@@ -40,8 +40,8 @@ impl World<'_> {
                 }
             }
         }
-        // A casting vote can pass to another member while the body stays the same.
-        if has_lost || has_gained || stage.chair.is_some() {
+        // A casting vote can pass to another member while the body stays the same, and an empty stage can get deputies or lapse.
+        if has_lost || has_gained || stage.chair.is_some() || self.stage_state(slot).electorate.seats == 0 {
             let state = &mut self.states[slot.idx()].stage_state;
             state.weight = self.seats.weights(Some(state.row));
             // What the former members have taken up comes before their successors again.

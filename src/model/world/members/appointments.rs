@@ -49,6 +49,10 @@ impl World<'_> {
     /// A seat is filled once a candidate is confirmed. A motion that is still open for it from an earlier election is void.
     pub(super) fn await_confirmation(&mut self, body: BodyId, place: usize, is_new_term: bool) {
         let earlier = self.appointments.vacancies.iter().position(|vacancy| (vacancy.body, vacancy.place) == (body, place));
+        if earlier.is_some() && is_new_term {
+            // Nobody stays on for a second term without being confirmed.
+            self.end_holdover(body, place, self.now);
+        }
         if let Some((_, motion)) = earlier.and_then(|at| self.appointments.vacancies.remove(at).nominee) {
             self.void_proposals(|_, proposal| proposal == motion);
         }
