@@ -308,3 +308,38 @@ fn a_deputy_is_called_in_when_the_last_member_with_a_say_leaves() {
     }
     assert!(n_called_in > 0);
 }
+
+#[test]
+fn nobody_who_is_confirmed_again_steps_down_in_between() {
+    let scenario = with_confirmation(&[("bodies.board.elected.terms", "3"), ("people.members.turnout", "'50%'")]);
+    for run in runs(&scenario, 8) {
+        let gone = run.find(|event| if let Event::SteppedDown(party, _) = event { Some(party) } else { None });
+        let elected = run.find(|event| if let Event::Elected(party, _) = event { Some(party) } else { None });
+        assert!(elected.len() == 10 && gone.iter().all(|left| !elected.contains(left)), "{gone:?} {elected:?}");
+    }
+}
+
+#[test]
+fn a_board_that_confirms_its_own_members_is_not_left_empty() {
+    let scenario = with_confirmation(&[
+        ("decisions.appointment", "{ route = [{ vote = { body = 'board' } }] }"),
+        ("bodies.board.elected.confirmed.body", "'board'"),
+    ]);
+    assert_eq!(days_of_taking_office(&Run::of(&scenario, 0))[5..], [100, 119, 119, 119, 119]);
+}
+
+#[test]
+fn those_who_decide_bring_a_motion_that_its_own_body_cannot() {
+    let scenario = edited(
+        ASSOCIATION,
+        &[
+            ("decisions.removal", "{ route = [{ vote = { body = 'committee' } }] }"),
+            ("bodies.vice.removal", "{ body = 'vice', kind = 'removal' }"),
+            ("bodies.vice.complaints", "{ rate = '1 per month' }"),
+        ],
+    );
+    let run = Run::of(&scenario, 0);
+    let subjects = run.world().proposals().subject();
+    let motion = subjects.iter().position(Option::is_some).expect("a complaint leads to a motion");
+    assert_eq!(run.group(run.proposer(ProposalId::at(motion))), "officer");
+}

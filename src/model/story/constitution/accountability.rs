@@ -123,6 +123,7 @@ impl TextRenderer<'_> {
         Prose::of("after the first election, a winner takes the seat only once confirmed")
             .and(self.motion_text(source, "confirm"))
             .and("the candidate has no say on the motion; if it fails, the runner-up is put forward, and without one the seat stays vacant")
+            .and("if nobody is left to bring the motion, the winner takes the seat without one")
             .and("meanwhile an outgoing holder who stood again stays in office, until refused or replaced, and for one term at most")
     }
 
@@ -194,7 +195,12 @@ impl TextRenderer<'_> {
     fn motion_text(&self, source: SourceId, verb: &str) -> String {
         let source = &self.scenario.sources[source.idx()];
         let route = decisions(&self.scenario.called(&self.scenario.kinds[source.kind.idx()].name));
-        format!("a motion to {verb} that member is brought from {}, and takes the steps of {route}", self.the_body(source.body))
+        let (body, rules) = (self.the_body(source.body), &self.scenario.bodies[source.body.idx()]);
+        let deputy = if rules.eligibility.deputy.is_some() { "a deputy or " } else { "" };
+        let is_office = rules.seats(&self.scenario.groups) == 1;
+        let otherwise =
+            if is_office { format!(" (or, if its holder cannot, by {deputy}one of those who decide)") } else { String::new() };
+        format!("a motion to {verb} that member is brought from {body}{otherwise}, and takes the steps of {route}")
     }
 
     /// The longest time for which a motion can be open.

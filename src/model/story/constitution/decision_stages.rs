@@ -132,6 +132,9 @@ impl TextRenderer<'_> {
         let chair = office.or_else(|| stage.chair.map(|chair| self.scenario.people(chair.idx())));
         let recused =
             Vec::from_iter(stage.recused_groups.iter().map(|group| format!("the {}", self.scenario.people(group.idx()))));
+        let meets = if let Decider::Body(body) = stage.decider { self.scenario.bodies[body.idx()].meets.as_ref() } else { None };
+        let has_quorum = stage.at_meeting && stage.meeting_quorum.or(meets.and_then(|meets| meets.quorum)).is_some();
+        let counts_recused = has_quorum && (stage.recuses_proposer || stage.recuses_groups());
         rule.provisions(&article)
             .then(rule.counts_weight().then(|| rule.weighting().provisions()))
             .and_any(chair.map(|chair| format!("the casting vote belongs to the {chair}")))
@@ -146,6 +149,7 @@ impl TextRenderer<'_> {
             .and_if(stage.recuses_proposer, "its proposer has no say")
             .and_if(stage.recuses_beneficiaries, "nobody who benefits from it has a say")
             .and_if(!recused.is_empty(), format!("no member of {} has a say", joined(&recused, "or")))
+            .and_if(counts_recused, "those who stand aside still count as present for the quorum of the meeting")
             .then(self.objection_clause(kind, stage))
             .and_any(
                 stage.lapses_after.map(|limit| format!("a proposal that is still open after {} lapses", self.fmt_time(limit))),

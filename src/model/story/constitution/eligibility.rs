@@ -58,12 +58,18 @@ impl TextRenderer<'_> {
             if meets.convening.reconvene.is_some() { "the reconvened meeting, or else the next one" } else { "the next meeting" };
         let by_election =
             if meets.convening.special.is_some() { "is held at a special meeting" } else { "waits for a regular meeting" };
+        let has_by_elections =
+            elected.by_election.is_some() && (elected.co_opted_by.is_none() || elected.by_election_below.is_some());
+        let has_limit = self.scenario.bodies.iter().any(|body| body.term_limit().is_some());
+        let beyond = if has_limit { ", even beyond a term limit" } else { "" };
+        let unless = if elected.recall.is_some() { ", unless they were recalled" } else { "" };
         Prose::of(format!("elections are held at a meeting of {name}, and only those present vote"))
             .and("the first is held at the start, and needs no quorum")
             .and_if(meets.are_regular(), "a term ends at the regular meeting that is nearest to its end")
             .and(format!("if a meeting misses its quorum, or nobody comes, the election waits for {next}"))
-            .and("until then those in office stay, even beyond a term limit, unless they were recalled")
-            .and_if(elected.by_election.is_some(), format!("a by-election by the electors {by_election}"))
+            .and(format!("until then those in office stay{beyond}{unless}"))
+            .and_if(elected.recall.is_some(), "a recall calls a meeting for the election on the same day")
+            .and_if(has_by_elections, format!("a by-election by the electors {by_election}"))
     }
 }
 
@@ -76,7 +82,8 @@ fn inactivity_clause(rule: Inactivity, has_meetings: bool) -> Prose {
         .and_any(in_arrears.map(overdue))
         .and_any(after.map(|after| format!("a member who has taken no part for {after} becomes inactive at the next absence")))
         .and_any(asks.map(|rate| format!("each member asks to become inactive {}", frequency(rate.per_day()))))
-        .and("an inactive member can neither vote nor propose, and does not count towards a quorum")
+        .and("an inactive member can neither vote nor propose in this body, and does not count towards its quorum")
+        .and("seats in other bodies, and the right to stand for them, are lost only where they require a seat in this one")
         .and_if(
             has_meetings && rule.covers_absence(),
             format!("attending a meeting makes a member active again from the next day{unless_overdue}"),

@@ -58,11 +58,16 @@ pub(in crate::world) struct Motion {
 }
 
 impl World<'_> {
-    /// Submits a motion through its stream; `None` if nobody is left to bring it. Its proposer judges it like any other member.
+    /// Submits a motion through its stream. If nobody in that body can bring it, a deputy does, or else a member of a body on its
+    /// route; `None` if there is none. Its proposer judges it like any other member.
     pub(in crate::world) fn submit_motion(&mut self, id: SourceId, motion: Motion) -> Option<ProposalId> {
         let source = &self.scenario.sources[id.idx()];
         let may_bring = |party: &PartyId| self.parties.active[party.idx()] && !self.is_concerned(motion.subject, *party);
-        let proposer = self.seats.members(source.body).find(may_bring)?;
+        let deputy = self.scenario.bodies[source.body.idx()].eligibility.deputy;
+        let deciders =
+            self.scenario.kinds[source.kind.idx()].route.iter().filter_map(|stage| stage.decider.body(source.own_body));
+        let bodies = std::iter::once(source.body).chain(deputy).chain(deciders);
+        let proposer = bodies.flat_map(|body| self.seats.members(body)).find(may_bring)?;
         Some(self.submit_motion_by(proposer, id, motion))
     }
 
