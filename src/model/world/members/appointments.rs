@@ -62,24 +62,21 @@ impl World<'_> {
     /// The morning: puts the next candidate forward for each seat that has none. Without one, the seat falls vacant.
     pub(crate) fn bring_confirmation_motions(&mut self) {
         for at in 0..self.appointments.vacancies.len() {
-            let Vacancy { body, nominee, .. } = self.appointments.vacancies[at];
+            let Vacancy { body, place, nominee, .. } = self.appointments.vacancies[at];
             let Some(source) = self.scenario.bodies[body.idx()].confirmation.filter(|_| nominee.is_none()) else { continue };
-            let Some(party) = self.next_candidate(body) else { continue };
+            let Some(party) = self.next_candidate(body, place) else { continue };
             if let Some(motion) = self.submit_motion(source, self.motion_to_confirm(party, body)) {
                 self.appointments.candidates.retain(|candidate| *candidate != (body, party));
                 self.appointments.vacancies[at].nominee = Some((party, motion));
+                // An outgoing holder waits in the seat that the motion is for, so that no other candidate displaces it.
+                self.place_of(party, body).into_iter().for_each(|own| self.swap_holders(body, place, own));
             }
         }
-        let is_hopeless =
-            |world: &Self, vacancy: &Vacancy| vacancy.nominee.is_none() && world.next_candidate(vacancy.body).is_none();
+        let is_hopeless = |world: &Self, vacancy: &Vacancy| {
+            vacancy.nominee.is_none() && world.next_candidate(vacancy.body, vacancy.place).is_none()
+        };
         while let Some(at) = self.appointments.vacancies.iter().position(|vacancy| is_hopeless(self, vacancy)) {
             let Vacancy { body, place, .. } = self.appointments.vacancies.remove(at);
-            // A holder whose own renewal is still open stays in the seat that this is for.
-            let holder = self.elected_seats.offices[body.idx()][place].holder;
-            let renewal = self.appointments.vacancies.iter().find(|it| it.body == body && it.nominee.map(|it| it.0) == holder);
-            if let Some(other) = renewal.filter(|_| holder.is_some()).map(|vacancy| vacancy.place) {
-                self.swap_holders(body, place, other);
-            }
             self.end_holdover(body, place, self.now);
             self.vacate_office(body, place);
             self.update_seats(self.now);
@@ -92,7 +89,7 @@ impl World<'_> {
             let Vacancy { body, place, is_new_term, nominee: Some((party, motion)) } = self.appointments.vacancies[at] else {
                 continue;
             };
-            let can_serve = self.can_serve(party, body);
+            let can_serve = self.can_serve(party, body, place);
             match self.proposals.outcome[motion.idx()] {
                 None if can_serve => {}
                 Some(Outcome::Executed) if can_serve => {
@@ -113,12 +110,22 @@ impl World<'_> {
 
     fn seat_confirmed(&mut self, party: PartyId, (body, place): (BodyId, usize), is_new_term: bool) {
         let tomorrow = self.now + Ticks(1);
-        match self.place_of(party, body) {
-            Some(own) => self.swap_holders(body, place, own),
-            None => self.end_holdover(body, place, tomorrow),
+        if self.place_of(party, body).is_none() {
+            self.fellow_in_the_way(party, body, place).into_iter().for_each(|other| self.swap_holders(body, place, other));
+            self.end_holdover(body, place, tomorrow);
         }
         self.take_office(party, (body, place), is_new_term);
         self.update_seats(tomorrow);
+    }
+
+    /// Returns the seat of an outgoing holder who must make way for a party, because their group has all the seats that it may have.
+    fn fellow_in_the_way(&self, party: PartyId, body: BodyId, place: usize) -> Option<usize> {
+        let holder = |at: usize| self.elected_seats.offices[body.idx()][at].holder;
+        let is_fellow =
+            |at: &usize| holder(*at).is_some_and(|it| self.parties.group[it.idx()] == self.parties.group[party.idx()]);
+        let outgoing =
+            self.appointments.vacancies.iter().filter(|it| it.body == body && it.nominee.map(|it| it.0) != holder(it.place));
+        outgoing.map(|vacancy| vacancy.place).chain([place]).find(is_fellow).filter(|_| self.n_places_for(party, body) == 0)
     }
 
     /// Whoever stayed in a seat while it waited for a confirmed candidate leaves it.
@@ -139,9 +146,10 @@ impl World<'_> {
         (offices[one].holder, offices[other].holder) = (offices[other].holder, offices[one].holder);
     }
 
-    /// Returns whether a candidate who stood can still take a seat.
-    fn can_serve(&self, party: PartyId, body: BodyId) -> bool {
-        let is_barred = self.removals.is_removed(party, body) || self.has_too_many_seats(party, body);
+    /// Returns whether a candidate who stood can still take a seat. It may have lost or won another since.
+    fn can_serve(&self, party: PartyId, body: BodyId, place: usize) -> bool {
+        let term_ends = self.elected_seats.offices[body.idx()][place].term_ends;
+        let is_barred = self.is_kept_out(party, body) || self.would_exceed_term_limit(party, body, term_ends.into_iter());
         self.parties.active[party.idx()]
             && self.is_seat_granted(party, body, self.now)
             && self.is_eligible(party, body)
@@ -149,7 +157,7 @@ impl World<'_> {
     }
 
     /// Returns the first candidate who can serve, and whose group has room beside those in office and those put forward.
-    fn next_candidate(&self, body: BodyId) -> Option<PartyId> {
+    fn next_candidate(&self, body: BodyId, place: usize) -> Option<PartyId> {
         let cap = self.scenario.bodies[body.idx()].elected.and_then(|elected| elected.per_group_at_most);
         let offices = self.elected_seats.offices[body.idx()].iter().enumerate();
         let seated =
@@ -161,7 +169,7 @@ impl World<'_> {
             taken.clone().all(|other| other != party) && cap.is_none_or(|cap| fellows.count() < cap as usize)
         };
         let candidates = self.appointments.candidates.iter().filter(|(of, _)| *of == body);
-        candidates.map(|(_, party)| *party).find(|party| self.can_serve(*party, body) && has_room(*party))
+        candidates.map(|(_, party)| *party).find(|party| self.can_serve(*party, body, place) && has_room(*party))
     }
 
     /// Members know of a candidate what electors do. Insiders support an insider, and oppose others while one is still in line.

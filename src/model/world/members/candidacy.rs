@@ -31,13 +31,18 @@ impl<'s> World<'s> {
         let is_member = self.parties.active[party.idx()] && self.is_seat_granted(party, body, self.now);
         let is_barred = || {
             self.cases.is_suspended(party)
-                || self.removals.is_removed(party, body)
-                || self.service(party, body).is_some_and(|service| service.barred_until > self.now)
+                || self.is_kept_out(party, body)
                 || self.elected_seats.staying(body, self.now).any(|holder| holder == party)
                 || self.has_reached_term_limit(party, body)
-                || self.has_too_many_seats(party, body)
         };
         is_member && !is_ex_officio && self.is_eligible(party, body) && !is_barred() && self.n_places_for(party, body) > 0
+    }
+
+    /// Returns whether a removal, a recall, a forfeited seat or incompatible seats keep a party out of a body.
+    pub(super) fn is_kept_out(&self, party: PartyId, body: BodyId) -> bool {
+        self.removals.is_removed(party, body)
+            || self.service(party, body).is_some_and(|service| service.barred_until > self.now)
+            || self.has_too_many_seats(party, body)
     }
 
     /// Returns how many more seats of a body the group of a party may take today.
@@ -65,12 +70,16 @@ impl<'s> World<'s> {
         })
     }
 
-    /// A member at a limit may still take a seat whose term lies within those that have been counted.
     fn has_reached_term_limit(&self, party: PartyId, body: BodyId) -> bool {
-        let open = || self.elected_seats.offices[body.idx()].iter().filter(|office| office.next_election <= self.now);
+        let open = self.elected_seats.offices[body.idx()].iter().filter(|office| office.next_election <= self.now);
+        self.would_exceed_term_limit(party, body, open.map(|office| self.end_of_next_term(body, office, 0)))
+    }
+
+    /// Returns whether a term with any of these ends is too many. One that lies within those that have been counted is not.
+    pub(super) fn would_exceed_term_limit(&self, party: PartyId, body: BodyId, ends: impl Iterator<Item = Tick> + Clone) -> bool {
         self.term_limits(body).any(|(limited, limit)| {
             let at_limit = self.service(party, limited).filter(|service| service.n_terms_on(self.now) >= limit.terms);
-            at_limit.is_some_and(|service| open().any(|office| self.end_of_next_term(body, office, 0) > service.counted_until))
+            at_limit.is_some_and(|service| ends.clone().any(|end| end > service.counted_until))
         })
     }
 
