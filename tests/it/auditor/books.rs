@@ -72,7 +72,9 @@ impl<'s> Books<'s> {
             Event::Removed(party, body) => _ = self.removed.insert((party, body)),
             Event::BecameInactive(party, body, _) => _ = self.inactive.insert((party, body)),
             Event::BecameActive(party, body) => _ = self.inactive.remove(&(party, body)),
-            Event::SeatForfeited(party, body) | Event::Disqualified(party, body) => self.offices.vacate(party, body, self.today),
+            Event::SeatForfeited(party, body) | Event::SteppedDown(party, body) | Event::Disqualified(party, body) => {
+                self.offices.vacate(party, body, self.today)
+            }
             Event::BarEnded(party, body) => _ = self.removed.remove(&(party, body)),
             Event::ElectionHeld(..) | Event::Elected(..) | Event::Recalled(_) => {}
             _ => return,
@@ -173,13 +175,13 @@ impl<'s> Books<'s> {
     }
 
     pub fn sitting(&self, body: BodyId) -> &Roll {
-        self.recent_rolls(body).next().expect("the day has begun")
+        self.rolls_since(body, u32::MAX).next().expect("the day has begun")
     }
 
-    /// Returns the rolls that a body has had since yesterday morning, the latest first.
-    pub fn recent_rolls(&self, body: BodyId) -> impl Iterator<Item = &Roll> {
+    /// Returns the rolls that a body has had since the morning of a day, the latest first.
+    pub fn rolls_since(&self, body: BodyId, day: u32) -> impl Iterator<Item = &Roll> {
         let rolls = self.rolls[body.idx()].iter().rev();
-        let n_recent = rolls.clone().take_while(|(since, _)| since + 1 >= self.today).count();
+        let n_recent = rolls.clone().take_while(|(since, _)| *since >= day).count();
         rolls.take(n_recent + 1).map(|(_, roll)| roll)
     }
 }

@@ -15,8 +15,8 @@ schema = 1
 question = "?"
 horizon = "40 days"
 exit = { takes = "pro_rata", lock_up = "10 days", notice = { length = "5 days" } }
-people.members = { archetype = "domain_expert", count = 6, seats = ["assembly", "board"], pledge = 9_000 }
-bodies.assembly = { kind = "stakeholder_group" }
+people.members = { archetype = "domain_expert", count = 6, seats = ["assembly", "board", "chair"], pledge = 9_000, dues = { amount = 1, every = "10 days", arrears = 0.01 } }
+bodies.assembly = { kind = "stakeholder_group", inactive = { in_arrears = "5 days" } }
 proposals.bills = { body = "board", kind = "bills", pays = "at_once", arrivals = 0.1, size = 10 }
 proposals.polls = { body = "board", kind = "polls", arrivals = 0.1, size = 0 }
 proposals.items = { body = "board", kind = "items", arrivals = 0.1, size = 0 }
@@ -30,9 +30,13 @@ kind = "council"
 meets = { every = "2 days" }
 wallet = { amount = 70 }
 elected = { by = "assembly", seats = 3, term = "20 days", terms = 1, by_election = "3 days" }
+[bodies.chair]
+kind = "council"
+elected = { by = "assembly", seats = 1, term = "30 days", confirmed = { body = "assembly", kind = "polls" } }
 "#;
 
 const BOARD: BodyId = BodyId(1);
+const CHAIR: BodyId = BodyId(2);
 const STAGE: StageId = StageId(0);
 const M: [PartyId; 6] = [PartyId(0), PartyId(1), PartyId(2), PartyId(3), PartyId(4), PartyId(5)];
 /// Three bills, a poll and an item for a meeting.
@@ -136,11 +140,15 @@ const DOCTORINGS: &[(Promise, fn(&mut History))] = &[
     (Promise::MeetingInOffice, |it| it.events.push((29, Met(BOARD, 3, true)))),
     (Promise::ElectedEligible, |it| it.events.push((10, Elected(M[3], BOARD)))),
     (Promise::ElectedEligible, |it| it.events.push((19, Suspended(M[5])))),
+    (Promise::Confirmed, |it| {
+        it.events.extend([0, 30].iter().flat_map(|day| [(*day, ElectionHeld(CHAIR, 1, 5, 5)), (*day, Elected(M[1], CHAIR))]))
+    }),
     (Promise::TermLimit, |it| it.replace(Elected(M[5], BOARD), 20, Elected(M[2], BOARD))),
     (Promise::BarredForTerm, |it| it.events.extend([(30, ElectionHeld(BOARD, 1, 1, 5)), (30, Elected(M[2], BOARD))])),
     (Promise::TermsEnd, |it| it.events.retain(|(day, _)| *day < 20)),
     (Promise::TermsEnd, |it| it.events.push((10, ElectionHeld(BOARD, 1, 1, 6)))),
     (Promise::ExclusionTerms, |it| it.events.push((35, Suspended(M[1])))),
+    (Promise::Arrears, |it| it.events.push((30, DuesMissed(M[1], Money(100))))),
     (Promise::MemberLimit, |it| it.costs = [30, 11, 29, 0, 0]),
     (Promise::RequestLimit, |it| it.costs[2] = 31),
     (Promise::PeriodLimit, |it| it.costs = [30, 11, 29, 0, 0]),

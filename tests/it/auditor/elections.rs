@@ -3,11 +3,12 @@
 use super::books::Books;
 use super::offices::Seat;
 use super::report::{Promise, Report};
-use folkmoot::event::Event;
+use folkmoot::event::{Event, Outcome};
 use folkmoot::rules::election::Election;
 use folkmoot::scenario::{Effect, Incompatibility, TermLimit};
-use folkmoot::units::{BodyId, PartyId};
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use folkmoot::units::{BodyId, PartyId, SourceId};
+use folkmoot::world::Subject;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The latest run of terms for which a member was elected.
 #[derive(Debug, Default)]
@@ -18,6 +19,18 @@ struct Service {
     offices: BTreeSet<BodyId>,
 }
 
+/// A seat that an election has opened, and nobody has taken yet.
+struct OpenSeat {
+    body: BodyId,
+    at: usize,
+    is_new_term: bool,
+    needs_confirmation: bool,
+    /// Who has been put forward for it, and whether that has been confirmed.
+    nominee: Option<(PartyId, bool)>,
+    /// The last day on which it was opened, had a nominee, or waited for somebody to bring the motion.
+    last_active: u32,
+}
+
 #[derive(Default)]
 pub struct Elections {
     /// By member, and body that declares the limit.
@@ -26,8 +39,12 @@ pub struct Elections {
     barred: BTreeMap<(PartyId, BodyId), u32>,
     /// The day to which an election was last postponed.
     postponed: BTreeMap<BodyId, u32>,
-    /// The seats that the election under way has yet to fill, and whether a new term begins in each.
-    open_seats: VecDeque<(usize, bool)>,
+    open_seats: Vec<OpenSeat>,
+    has_elected: BTreeSet<BodyId>,
+    /// Those whose confirmation failed today.
+    refused: Vec<(PartyId, BodyId)>,
+    /// Those who stepped down today.
+    stepped_down: Vec<(PartyId, BodyId)>,
 }
 
 fn rule_of<'s>(books: &Books<'s>, body: BodyId) -> &'s Election {
@@ -40,12 +57,13 @@ fn election_day(books: &Books, body: BodyId, due: u32, after: u32) -> u32 {
     rule.at.map_or(due, |_| books.calendar.nearest_meeting(&books.rules.bodies[rule.by.idx()], due, after))
 }
 
-/// Returns the limits towards which a term in an office counts, each with the body that declares it.
-fn term_limits(books: &Books, office: BodyId) -> Vec<(BodyId, TermLimit)> {
+/// Returns the limits towards which a member's term in an office counts, each with the body that declares it.
+fn term_limits(books: &Books, party: PartyId, office: BodyId) -> Vec<(BodyId, TermLimit)> {
     let rule = rule_of(books, office);
     let own = rule.terms.map(|terms| (office, TermLimit { terms, returns_after: rule.returns_after }));
     let eligibility = |body: BodyId| &books.rules.bodies[body.idx()].eligibility;
     let wider = books.bodies().filter(|body| eligibility(*body).among.contains(&office));
+    let wider = wider.filter(|body| books.rules.bodies[body.idx()].groups_in_any_version.contains(&books.group_of(party)));
     wider.filter_map(|body| Some((body, eligibility(body).term_limit?))).chain(own).collect()
 }
 
@@ -58,7 +76,8 @@ impl Elections {
                 let until = election_day(books, body, today + rule_of(books, body).term.0, today);
                 for party in Vec::from_iter(books.offices.holders(body)) {
                     self.barred.insert((party, body), until);
-                    self.end_mandate(books, party, body);
+                    books.offices.vacate(party, body, today);
+                    self.cut_service(books, party, body);
                 }
                 books.offices.dissolve(body, today);
             }
@@ -75,15 +94,44 @@ impl Elections {
             }
             Event::ElectionPostponed(body, _, until) => _ = self.postponed.insert(body, until),
             Event::ElectionHeld(body, n_open, ..) => self.open_poll(books, body, n_open as usize, report),
+            Event::Submitted(motion) | Event::Decided(motion, _) => {
+                if let Some(Subject::Appointment(party, body)) = books.proposals[&motion].subject {
+                    self.follow_motion(books, party, body, event);
+                }
+            }
+            Event::SteppedDown(party, body) => {
+                self.stepped_down.extend(books.offices.seat_of(party, body).map(|_| (party, body)));
+                self.cut_service(books, party, body);
+            }
             Event::Elected(party, body) => self.check_winner(books, party, body, report),
             _ => {}
         }
     }
 
+    /// An outgoing holder who is put forward waits in the seat that the motion is for.
+    fn follow_motion(&mut self, books: &mut Books, party: PartyId, body: BodyId, event: &Event) {
+        let today = books.today;
+        let mut seats = self.open_seats.iter_mut().filter(|seat| seat.body == body);
+        let Event::Decided(_, outcome) = *event else {
+            let free = seats.filter(|seat| seat.nominee.is_none()).min_by_key(|seat| seat.last_active + 1 < today);
+            let Some(free) = free else { return };
+            free.nominee = Some((party, false));
+            let seats = &mut books.offices.seats[body.idx()];
+            if let Some(own) = seats.iter().position(|seat| seat.holder == Some(party)) {
+                seats[own].holder = seats[free.at].holder;
+                seats[free.at].holder = Some(party);
+            }
+            return;
+        };
+        if let Some(seat) = seats.find(|seat| seat.nominee == Some((party, false))) {
+            (seat.nominee, seat.last_active) = ((outcome == Outcome::Executed).then_some((party, true)), today);
+            self.refused.extend(seat.nominee.is_none().then_some((party, body)));
+        }
+    }
+
     /// A term that a recall or a dissolution cuts short ends today, as far as term limits go.
-    fn end_mandate(&mut self, books: &mut Books, party: PartyId, office: BodyId) {
-        books.offices.vacate(party, office, books.today);
-        for (limited, _) in term_limits(books, office) {
+    fn cut_service(&mut self, books: &Books, party: PartyId, office: BodyId) {
+        for (limited, _) in term_limits(books, party, office) {
             let others = books.rules.bodies[limited.idx()].eligibility.among.iter().filter(|_| limited != office);
             let ends = others.filter_map(|other| books.offices.seat_of(party, *other)).map(|seat| seat.mandate_ends);
             let end = ends.fold(books.today, u32::max);
@@ -93,7 +141,10 @@ impl Elections {
 
     fn open_poll(&mut self, books: &mut Books, body: BodyId, n_open: usize, report: &mut Report) {
         let (rule, today, seats) = (rule_of(books, body), books.today, books.offices.seats[body.idx()].clone());
+        let is_pending =
+            |at: usize| self.open_seats.iter().any(|open| (open.body, open.at) == (body, at) && open.nominee.is_some());
         let turns = seats.iter().enumerate().filter_map(|(at, seat)| Some((seat.turn(rule, today)?, seat.vacant_since, at)));
+        let turns = turns.filter(|(turn, _, at)| *turn == 0 || !is_pending(*at));
         let mut turns: Vec<(u32, u32, usize)> = turns.collect();
         turns.sort_unstable();
         let is_kept = (turns.iter().filter(|(turn, ..)| *turn == 0).count()..=turns.len()).contains(&n_open);
@@ -105,13 +156,23 @@ impl Elections {
         let is_depleted = rule.by_election_below.is_some_and(|share| n_filled * share.den < u64::from(rule.seats) * share.num);
         let can_co_opt = rule.co_opted_by.is_some_and(|by| !books.sitting(by).is_empty()) && !is_depleted;
         let next_regular = seats.iter().map(|seat| seat.term_ends.unwrap_or(0)).min().filter(|day| can_co_opt && *day > today);
-        self.open_seats.clear();
+        let needs_confirmation = !self.has_elected.insert(body) && books.rules.bodies[body.idx()].confirmation.is_some();
+        let unfilled = Vec::from_iter(self.open_seats.iter().filter(|seat| seat.body == body).map(|seat| seat.at));
+        self.open_seats.retain(|seat| seat.body != body || seat.needs_confirmation && !open.contains(&seat.at));
         for (place, at) in (0..).zip(open) {
-            seats[at].holder.into_iter().for_each(|party| self.end_mandate(books, party, body));
-            let ends = Elections::end_of_term(books, body, &seats[at], place);
+            let is_new_term = seats[at].is_term_over(today);
+            // Nobody stays on for a second term without being confirmed.
+            let stays = needs_confirmation && !(is_new_term && unfilled.contains(&at));
+            if let Some(party) = seats[at].holder {
+                if !stays {
+                    books.offices.vacate(party, body, today);
+                }
+                self.cut_service(books, party, body);
+            }
+            let (holder, ends) = (seats[at].holder.filter(|_| stays), Elections::end_of_term(books, body, &seats[at], place));
             books.offices.seats[body.idx()][at] =
-                Seat { holder: None, term_ends: Some(ends), mandate_ends: next_regular.unwrap_or(ends), vacant_since: today };
-            self.open_seats.push_back((at, seats[at].is_term_over(today)));
+                Seat { holder, term_ends: Some(ends), mandate_ends: next_regular.unwrap_or(ends), vacant_since: today };
+            self.open_seats.push(OpenSeat { body, at, is_new_term, needs_confirmation, nominee: None, last_active: today });
         }
     }
 
@@ -130,22 +191,51 @@ impl Elections {
 
     fn check_winner(&mut self, books: &mut Books, party: PartyId, body: BodyId, report: &mut Report) {
         let detail = || format!("{party:?} is elected to {body:?}");
+        let is_for_party = |seat: &OpenSeat| {
+            seat.body == body
+                && if seat.needs_confirmation { seat.nominee == Some((party, true)) } else { seat.last_active == books.today }
+        };
+        let open = self.open_seats.iter().position(is_for_party).map(|at| self.open_seats.remove(at));
+        if books.rules.bodies[body.idx()].confirmation.is_some() {
+            report.check(Promise::Confirmed, open.is_some(), detail);
+        }
+        let Some(OpenSeat { at, is_new_term, needs_confirmation, .. }) = open else {
+            return report.check(Promise::ElectedEligible, false, detail);
+        };
+        let seat = &mut books.offices.seats[body.idx()][at];
+        seat.holder.take_if(|holder| *holder == party);
         let n_fellows = books.offices.holders(body).filter(|other| books.group_of(*other) == books.group_of(party)).count();
         let mut limits = books.rules.bodies.iter().flat_map(|other| &other.eligibility.incompatible);
         let may_stand = books.qualifies(party, body)
-            && !books.suspended.contains(&party)
+            && (needs_confirmation || !books.suspended.contains(&party))
             && books.offices.seat_of(party, body).is_none()
             && rule_of(books, body).per_group_at_most.is_none_or(|most| n_fellows < most as usize)
             && limits.all(|limit| !limit.with.contains(&body) || has_room(books, party, body, limit));
-        report.check(Promise::ElectedEligible, may_stand && !self.open_seats.is_empty(), detail);
+        report.check(Promise::ElectedEligible, may_stand, detail);
         if let Some(until) = self.barred.get(&(party, body)) {
             report.check(Promise::BarredForTerm, books.today >= *until, detail);
         }
-        let Some((at, is_new_term)) = self.open_seats.pop_front() else { return };
-        let seat = &mut books.offices.seats[body.idx()][at];
-        seat.holder = Some(party);
-        let term_ends = seat.term_ends.expect("an open seat has a term");
-        for (limited, limit) in term_limits(books, body) {
+        // A holdover moves to a seat that another has just given up.
+        let seats = &mut books.offices.seats[body.idx()];
+        if let Some(holdover) = seats[at].holder.replace(party) {
+            let free = self.open_seats.iter().find(|open| open.body == body && seats[open.at].holder.is_none());
+            report.check(Promise::ElectedEligible, free.is_some(), || format!("{} beside {holdover:?}", detail()));
+            free.into_iter().for_each(|open| seats[open.at].holder = Some(holdover));
+        }
+        let term_ends = seats[at].term_ends.expect("an open seat has a term");
+        self.check_term_limits(books, (party, body), term_ends, is_new_term, report);
+    }
+
+    fn check_term_limits(
+        &mut self,
+        books: &Books,
+        winner: (PartyId, BodyId),
+        term_ends: u32,
+        is_new_term: bool,
+        report: &mut Report,
+    ) {
+        let (party, body) = winner;
+        for (limited, limit) in term_limits(books, party, body) {
             let service = self.service.entry((party, limited)).or_default();
             let one_term_on =
                 |held: &BodyId| election_day(books, *held, service.ends + rule_of(books, *held).term.0, service.ends);
@@ -158,7 +248,7 @@ impl Elections {
             // A term within those already counted adds nothing. Nor does the rest of a term, but it is closed to those at the limit.
             if term_ends > service.ends {
                 let promise = if is_new_term { Promise::TermLimit } else { Promise::BarredForTerm };
-                report.check(promise, service.n_terms < limit.terms, || format!("{} after {service:?}", detail()));
+                report.check(promise, service.n_terms < limit.terms, || format!("{winner:?} is elected after {service:?}"));
                 if is_new_term {
                     (service.n_terms, service.ends) = (service.n_terms + 1, term_ends);
                 }
@@ -167,7 +257,25 @@ impl Elections {
     }
 
     /// The evening: nobody outstays a mandate, except while an election waits for a meeting.
-    pub fn end_day(&self, books: &Books, report: &mut Report) {
+    pub fn end_day(&mut self, books: &Books, report: &mut Report) {
+        // Whoever was confirmed and has not taken the seat can no longer serve.
+        for seat in self.open_seats.iter_mut().filter(|seat| matches!(seat.nominee, Some((_, true)))) {
+            seat.nominee = None;
+        }
+        for seat in self.open_seats.iter_mut().filter(|seat| seat.last_active + 1 >= books.today) {
+            if books.rules.bodies[seat.body.idx()].confirmation.is_some_and(|source| has_no_mover(books, source)) {
+                seat.last_active = books.today;
+            }
+        }
+        for (party, body) in self.stepped_down.drain(..) {
+            let is_nominee = self.open_seats.iter().any(|seat| seat.body == body && seat.nominee == Some((party, false)));
+            report.check(Promise::Confirmed, !is_nominee, || format!("{party:?} leaves {body:?} while up for renewal"));
+        }
+        for (party, body) in self.refused.drain(..) {
+            report.check(Promise::Confirmed, books.offices.seat_of(party, body).is_none(), || {
+                format!("{party:?} stays in {body:?}")
+            });
+        }
         for body in books.bodies() {
             for seat in books.offices.seats[body.idx()].iter().filter(|seat| seat.holder.is_some()) {
                 let rule = rule_of(books, body);
@@ -178,6 +286,13 @@ impl Elections {
             }
         }
     }
+}
+
+/// Returns whether all the bodies that could bring a motion were empty today.
+fn has_no_mover(books: &Books, source: SourceId) -> bool {
+    let source = &books.rules.sources[source.idx()];
+    let deciders = books.rules.kinds[source.kind.idx()].route.iter().filter_map(|stage| stage.decider.body(source.own_body));
+    deciders.chain([source.body]).all(|body| books.rolls_since(body, books.today).any(|roll| roll.is_empty()))
 }
 
 /// A seat whose mandate ends today does not count, unless there is a cooling-off time.

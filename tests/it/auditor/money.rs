@@ -52,12 +52,12 @@ impl Accounts {
                 self.check_limits(books, proposal, report);
                 self.check_wallet(books, proposal, report);
             }
-            Event::Released(proposal, money) | Event::Cancelled(proposal, money) => {
+            Event::Cancelled(proposal, _) => _ = self.unpaid.insert(proposal, 0),
+            Event::Released(proposal, money) => {
                 let facts = books.proposals[&proposal];
                 let unpaid = self.unpaid.entry(proposal).or_insert(facts.cost);
                 let is_held = books.suspended.contains(&facts.proposer) && books.members.contains_key(&facts.proposer);
-                let is_kept = money.0 <= *unpaid && !(is_held && matches!(event, Event::Released(..)));
-                report.check(Promise::Instalments, is_kept, || format!("{event:?} with {unpaid} unpaid"));
+                report.check(Promise::Instalments, money.0 <= *unpaid && !is_held, || format!("{event:?} with {unpaid} unpaid"));
                 *unpaid = unpaid.saturating_sub(money.0);
             }
             _ => {}

@@ -29,18 +29,22 @@ promises! {
     EnoughApprovals,
     /// Without a record date, those entitled are those in office.
     ElectorateInOffice,
-    /// Only those in office attend a meeting, and each of them has a say.
+    /// Only those in office attend a meeting, each of them has a say, and nothing is taken up without a quorum.
     MeetingInOffice,
     /// A seat is filled anew when its term ends, and not before it is vacant.
     TermsEnd,
     /// Whoever is elected may stand, and takes a seat that is open.
     ElectedEligible,
+    /// Where winners need confirmation, only those who got it take or keep a seat.
+    Confirmed,
     /// Nobody serves beyond a term limit.
     TermLimit,
     /// Whoever is barred from a term does not fill a vacancy in it.
     BarredForTerm,
     /// Suspensions and the bar after a removal begin and end as their rules say.
     ExclusionTerms,
+    /// Whoever is too long in arrears has no seat.
+    Arrears,
     /// No proposal above a `request` limit is carried out.
     RequestLimit,
     /// No period commits more than its limit.

@@ -21,6 +21,8 @@ struct OpenStage<'s> {
     opened: u32,
     /// Who held a seat at the opening.
     on_record: Roll,
+    /// Who has been accused since then.
+    accused: BTreeSet<PartyId>,
     ballots: BTreeMap<PartyId, Ballot>,
     objectors: BTreeSet<PartyId>,
     deputies: BTreeSet<PartyId>,
@@ -33,7 +35,9 @@ pub struct Stages<'s> {
     open: BTreeMap<ProposalId, OpenStage<'s>>,
     /// The longest notice of business that the scenario names anywhere.
     longest_notice: u32,
+    /// Of the meeting under way.
     n_present: u32,
+    is_quorate: bool,
 }
 
 fn council(stage: &Stage) -> Option<&Council> {
@@ -89,8 +93,13 @@ impl OpenStage<'_> {
     fn must_stand_aside(&self, books: &Books, proposal: ProposalId, party: PartyId) -> bool {
         let facts = books.proposals[&proposal];
         let is_concerned = match facts.subject {
-            Some(Subject::Dismissal(accused) | Subject::Removal(accused, _)) => party == accused,
-            Some(Subject::Suspension(accused) | Subject::Reinstatement(accused)) => party == accused,
+            Some(
+                Subject::Dismissal(accused)
+                | Subject::Suspension(accused)
+                | Subject::Reinstatement(accused)
+                | Subject::Removal(accused, _)
+                | Subject::Appointment(accused, _),
+            ) => party == accused,
             Some(_) => false,
             None => self.stage.recuses_proposer && party == facts.proposer,
         };
@@ -102,9 +111,16 @@ impl OpenStage<'_> {
         let gains = books.rules.groups[books.group_of(party).idx()].own_benefit > 0.0;
         let subject = books.proposals[&proposal].subject;
         let is_case = matches!(subject, Some(Subject::Dismissal(_) | Subject::Suspension(_) | Subject::Reinstatement(_)));
+        let is_fixed = self.has_record_date(books) || self.stage.mechanism.clock().is_some();
         self.must_stand_aside(books, proposal, party)
             || self.stage.recuses_beneficiaries && gains
-            || is_case && books.accused.contains(&party)
+            || is_case && (books.accused.contains(&party) || is_fixed && self.accused.contains(&party))
+    }
+
+    /// Returns whether so many meet the stage's own quorum; `None` if it has none.
+    fn has_own_quorum(&self, books: &Books, n_present: u32) -> Option<bool> {
+        let n_sitting = books.sitting(self.body).len() as u64;
+        self.stage.meeting_quorum.map(|share| u64::from(n_present) * share.den >= n_sitting * share.num)
     }
 
     /// Returns the number of those in office who may have no say left.
@@ -121,7 +137,7 @@ impl<'s> Stages<'s> {
             scenario.resolved.split("notice").skip(1).filter_map(|rest| rest.trim_start_matches('"').strip_prefix(" = \""));
         let notices = after_key.filter_map(|rest| Length::parse(rest.split('"').next()?));
         let longest_notice = notices.map(|length| length.ticks(scenario.clock).0).max().unwrap_or(0);
-        Stages { open: BTreeMap::new(), longest_notice, n_present: 0 }
+        Stages { open: BTreeMap::new(), longest_notice, n_present: 0, is_quorate: false }
     }
 
     /// * `later`: the events that follow on the same day.
@@ -160,10 +176,14 @@ impl<'s> Stages<'s> {
             }
             Event::Suspended(party) | Event::BecameInactive(party, ..) | Event::Removed(party, _) => {
                 let is_hit = |open: &&mut OpenStage| !matches!(*event, Event::BecameInactive(_, body, _) | Event::Removed(_, body) if body != open.body);
-                self.open.values_mut().filter(is_hit).for_each(|open| _ = open.on_record.remove(&party));
+                let silent = self.open.values_mut().filter(is_hit).filter(|open| !open.ballots.contains_key(&party));
+                silent.for_each(|open| _ = open.on_record.remove(&party));
+            }
+            Event::Charged(party, ..) | Event::Complaint(party, None) => {
+                self.open.values_mut().for_each(|open| _ = open.accused.insert(party))
             }
             Event::Met(body, n_present, is_quorate) => {
-                self.n_present = n_present;
+                (self.n_present, self.is_quorate) = (n_present, is_quorate);
                 let n_sitting = books.sitting(body).len() as u32;
                 report.check(Promise::MeetingInOffice, n_present <= n_sitting, || format!("{event:?} of {n_sitting} in office"));
                 if is_quorate {
@@ -188,6 +208,7 @@ impl<'s> Stages<'s> {
             body,
             opened: books.today,
             on_record: books.sitting(body).clone(),
+            accused: books.accused.clone(),
             ballots: BTreeMap::new(),
             objectors: BTreeSet::new(),
             deputies: BTreeSet::new(),
@@ -229,7 +250,11 @@ impl<'s> Stages<'s> {
             let n_sitting = || books.sitting(body).len() as u32;
             let n_needed = || if open.asks_all(books) { open.n_silenced(books, *id) + 1 } else { n_sitting().max(1) };
             let has_decider = || open.asks_all(books) || open.n_silenced(books, *id) == 0;
-            if is_due && self.n_present >= n_needed() && has_decider() {
+            if is_due
+                && open.has_own_quorum(books, self.n_present) != Some(false)
+                && self.n_present >= n_needed()
+                && has_decider()
+            {
                 open.n_passed_over += u32::from(!meeting().any(|event| matches!(event, Event::Tabled(_, item, _) if item == id)));
                 let is_kept = open.n_passed_over != MEETINGS_OF_GRACE + 1;
                 report.check(Promise::BusinessTakenUp, is_kept, || format!("{id:?} waits for {body:?} since {}", open.opened));
@@ -239,6 +264,8 @@ impl<'s> Stages<'s> {
 
     fn check_say(&mut self, books: &Books, id: ProposalId, n_with_say: u32, report: &mut Report) {
         let Some(open) = self.open.get_mut(&id) else { return };
+        let has_quorum = open.has_own_quorum(books, self.n_present).unwrap_or(self.is_quorate);
+        report.check(Promise::MeetingInOffice, has_quorum, || format!("{id:?} is taken up by only {}", self.n_present));
         // Silence in an objection window leaves no event, so only the first meeting is known in full.
         let is_known = !std::mem::replace(&mut open.was_tabled, true) || open.stage.mechanism.asks() == Asks::Ballot;
         if is_known && open.asks_all(books) {
@@ -252,9 +279,9 @@ impl<'s> Stages<'s> {
     pub fn check_tally(&mut self, books: &Books, tally: &Closing, ending: Ending, report: &mut Report) {
         let Some(open) = self.open.remove(&tally.proposal) else { return };
         let detail = || format!("{tally:?} after {:?} in {:?}", open.ballots, books.sitting(open.body));
-        // A period that ran out overnight belongs to those who were in office on its last day.
-        let n_rolls = if open.stage.mechanism.clock().is_some() { usize::MAX } else { 1 };
-        let rolls = || books.recent_rolls(open.body).take(n_rolls);
+        // A period that has run out belongs to those who were in office on its last day.
+        let last_day = open.stage.mechanism.clock().map(|period| (open.opened + period.0).min(books.today).saturating_sub(1));
+        let rolls = || books.rolls_since(open.body, last_day.unwrap_or(u32::MAX));
         let n_yes = |roll: &Roll| open.n_ballots(books, roll, |ballot| ballot == Ballot::Yes);
         let n_cast = |roll: &Roll| open.n_ballots(books, roll, |_| true);
         let n_counted = tally.count.yes.seats + tally.count.no.seats + tally.count.abstain.seats;

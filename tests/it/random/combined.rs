@@ -44,7 +44,8 @@ const MEETINGS: [&str; 6] = [
     "{ every = '30 days', notice = '5 days', special = { members = 1, notice = '3 days' } }",
     "{ every = '10 days', attendance = 0.9, notice = '3 days', waivable = true }",
 ];
-const RULES: [&str; 21] = [
+const RULES: [&str; 22] = [
+    "vote = { body = 'board' }, meeting_quorum = '2/3'",
     "council = { body = 'board', approvals = 2, keeps_approvals = true }, at = 'any_day'",
     "council = { body = 'board', approvals = 2 }",
     "council = { body = 'board', approvals = 2 }, at = 'any_day'",
@@ -120,6 +121,13 @@ impl Draft<'_> {
             "bodies.assembly.inactive",
             &["{ after = '20 days' }", "{ asks = '1 per 90 days', returns = '1 per 20 days' }"],
         );
+        if self.maybe(
+            0.25,
+            "people.members.dues",
+            &["{ amount = 50, every = '10 days', arrears = '1 per 60 days', paid_up_after = '30 days' }"],
+        ) {
+            self.maybe(0.9, "bodies.assembly.inactive.in_arrears", &["'1 day'", "'7 days'"]);
+        }
         self.maybe(0.3, "exit.takes", &["'own_uncommitted'", "'deposit'", "'nothing'"]);
         self.maybe(0.8, "exit.notice", &["{ length = DAYS }", "{ length = DAYS, retractable = false }", "{ length = '0 days' }"]);
         self.maybe(0.4, "exit.lock_up", &["'20 days'", "'80 days'"]);
@@ -145,6 +153,7 @@ impl Draft<'_> {
             if self.maybe(0.6, &path("elected.terms"), &["1", "2"]) {
                 self.maybe(0.3, &path("elected.returns_after"), &["DAYS"]);
             }
+            self.maybe(0.2, &path("elected.confirmed"), &MOTIONS);
             self.maybe(0.3, &path("elected.at"), &["'meeting'"]);
             self.maybe(0.2, &path("elected.recall"), &["{ share = 0.1, every = '25 days' }"]);
             if self.maybe(0.7, &path("elected.by_election"), &["'1 day'", "'4 days'", "'11 days'"]) {
@@ -182,7 +191,13 @@ impl Draft<'_> {
         if self.maybe(0.75, "sanctions.complaints", &COMPLAINTS) {
             let proposed = format!("{{ proposed = {} }}", self.c.pick(&MOTIONS));
             self.maybe(0.7, "sanctions.dismiss", &["'at_once'", &proposed, &proposed, &proposed]);
-            self.maybe(0.7, "sanctions.suspend", &["'7 days'", "'20 days'", "'60 days'"]);
+            if self.maybe(0.7, "sanctions.suspend", &["'7 days'", "'20 days'", "'60 days'"])
+                && self.maybe(0.4, "sanctions.suspend", &["{ for = DAYS }"])
+            {
+                let is_proposed = self.maybe(0.7, "sanctions.suspend.proposed", &MOTIONS);
+                self.maybe(if is_proposed { 0.4 } else { 0.0 }, "sanctions.suspend.at_most", &["'1 per 30 days'"]);
+                self.maybe(0.4, "sanctions.suspend.reinstate", &MOTIONS);
+            }
             self.maybe(0.3, "sanctions.recover", &["{ share = 0.5, takes = DAYS }"]);
         }
         if self.maybe(0.4, "adversary.insiders", &["{ group = 'members', seats = 2 }", "{ group = 'team', seats = 2 }"]) {
