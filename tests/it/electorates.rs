@@ -320,12 +320,14 @@ fn nobody_who_is_confirmed_again_steps_down_in_between() {
 }
 
 #[test]
-fn a_board_that_confirms_its_own_members_is_not_left_empty() {
-    let scenario = with_confirmation(&[
-        ("decisions.appointment", "{ route = [{ vote = { body = 'board' } }] }"),
-        ("bodies.board.elected.confirmed.body", "'board'"),
-    ]);
-    assert_eq!(days_of_taking_office(&Run::of(&scenario, 0))[5..], [100, 119, 119, 119, 119]);
+fn a_board_that_confirms_its_own_members_and_can_be_emptied_gets_a_warning() {
+    let route = "[[decisions.appointment.route]]\nvote = { body = 'board' }";
+    let text = ASSOCIATION.replace("terms = 1,", "terms = 1, confirmed = { body = 'board', kind = 'appointment' },") + route;
+    let is_warned = |text: &str| {
+        let (_, warnings) = folkmoot::scenario::Scenario::parse_with("test", text, &[]).expect("it is valid");
+        warnings.iter().any(|warning| format!("{warning:?}").contains("stays empty for good"))
+    };
+    assert!(is_warned(&text) && !is_warned(&text.replace("terms = 1,", "")));
 }
 
 #[test]

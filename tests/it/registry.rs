@@ -87,8 +87,6 @@ pub const METRICS: [&str; 88] = [
     "dismissed",
     "dismissed_honest",
     "suspended_days_honest",
-    "dismissed_innocent",
-    "suspended_days_innocent",
     "formal_power_top",
     "swung_share_top",
     "funder_dependence",
@@ -97,6 +95,8 @@ pub const METRICS: [&str; 88] = [
     "money_runs_out_month",
     "funder_shortfall",
     "missed_quorum_share",
+    "dismissed_innocent",
+    "suspended_days_innocent",
 ];
 
 /// The families, in the order of their columns.

@@ -28,17 +28,36 @@ impl Resolver<'_, '_> {
             body.removal = written.removal.as_ref().map(|proposed| self.add_motion_stream(&path, &stream, proposed, sources));
             let (path, stream) = (format!("bodies.{name}.elected.confirmed"), format!("{name}_appointment"));
             let confirmed = written.elected.as_ref().and_then(|elected| elected.confirmed.as_ref());
-            if confirmed.is_some_and(|motion| motion.body == *name) && body.elected.is_some_and(|elected| elected.seats == 1) {
-                let message =
-                    format!("expected another body, found `{name}` itself, whose one holder cannot move its own confirmation");
-                self.error_hint(&format!("{path}.body"), message, "name the body that confirms the appointment");
-            }
+            confirmed.into_iter().for_each(|motion| self.check_self_confirmation(&path, motion, body));
             body.confirmation = confirmed.map(|proposed| self.add_motion_stream(&path, &stream, proposed, sources));
             body.complaints = written.complaints;
             if written.complaints.is_some() && written.removal.is_none() {
                 let hint = "say how a complaint is decided: `removal = { body = ..., kind = ... }`";
                 self.error_hint(&format!("bodies.{name}.complaints"), "expected `removal` beside `complaints`, found none", hint);
             }
+        }
+    }
+
+    /// A body that alone confirms its members cannot be filled once it is empty.
+    fn check_self_confirmation(&mut self, path: &str, motion: &ProposedFile, body: &Body) {
+        let (name, Some(elected)) = (&body.name, body.elected) else { return };
+        let mut route = self.file.decisions.0.iter().filter(|(kind, _)| *kind == motion.kind).flat_map(|(_, kind)| &kind.route);
+        if motion.body != *name || !route.all(|stage| stage.decider().is_none_or(|decider| decider == name)) {
+            return;
+        }
+        let (path, hint) = (format!("{path}.body"), "let another body bring or decide the motion");
+        if elected.seats == 1 {
+            self.error_hint(
+                &path,
+                format!("expected another body, found `{name}`, whose one holder cannot confirm itself"),
+                hint,
+            );
+        } else if elected.recall.is_some() || elected.terms.is_some() && elected.staggered.is_none() {
+            self.warn(
+                &path,
+                format!("`{name}` confirms its own members: if all of them go at once, it stays empty for good"),
+                hint,
+            );
         }
     }
 

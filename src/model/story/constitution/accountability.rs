@@ -123,7 +123,7 @@ impl TextRenderer<'_> {
         Prose::of("after the first election, a winner takes the seat only once confirmed")
             .and(self.motion_text(source, "confirm"))
             .and("the candidate has no say on the motion; if it fails, the runner-up is put forward, and without one the seat stays vacant")
-            .and("if nobody is left to bring the motion, the winner takes the seat without one")
+            .and("while nobody is left to bring the motion, the seat waits")
             .and("meanwhile an outgoing holder who stood again stays in office, until refused or replaced, and for one term at most")
     }
 
