@@ -59,12 +59,14 @@ pub enum Reason {
     Turnover,
     /// A change sent it away.
     Planned,
+    /// Its membership lapsed, because it did not pay its dues.
+    Arrears,
 }
 
 impl Reason {
     /// Returns whether others take a departure as a verdict on the organisation. Only those spread, and count among `exits`.
     pub fn counts_as_exit(self) -> bool {
-        !matches!(self, Reason::Dismissed | Reason::Turnover)
+        !matches!(self, Reason::Dismissed | Reason::Turnover | Reason::Arrears)
     }
 }
 

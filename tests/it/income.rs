@@ -283,3 +283,18 @@ fn a_brief_names_the_dues_and_no_funders_or_teams() {
         "{page}"
     );
 }
+
+#[test]
+fn a_membership_lapses_when_the_dues_are_overdue_for_so_long() {
+    let scenario = association(&[ARREARS, ("people.members.dues.lapses_after", "'45 days'")]);
+    let run = Run::of(&scenario, 0);
+    let began =
+        run.find(|event| if let Event::DuesMissed(party, owed) = event { (owed == money(60)).then_some(party) } else { None });
+    let paid = run.find(|event| if let Event::ArrearsPaid(party, _) = event { Some(party) } else { None });
+    let is_unpaid = |(day, party): &(u32, PartyId)| !paid.iter().any(|(on, by)| by == party && (*day..=day + 45).contains(on));
+    let expected = Vec::from_iter(
+        began.iter().filter(|it| is_unpaid(it)).map(|(day, party)| (day + 45, *party)).filter(|(day, _)| *day < 360),
+    );
+    assert!(expected.len() > 3);
+    assert_eq!(run.find(|event| if let Event::Left(party, ..) = event { Some(party) } else { None }), expected);
+}

@@ -98,7 +98,7 @@ pub const FAMILIES: &[Family] = &[
         better: Better::Down,
         topic: Topic::Health,
         is_headline: false,
-        definition: "Number of members of <group> who left; dismissals and turnover are not counted.",
+        definition: "Number of members of <group> who left; dismissals, turnover and lapses over dues are not counted.",
         source: "guides: exit rights",
         value: Value::SoFar(|r, group| Some(f64::from(r.groups.rows[group].exits))),
     },

@@ -20,7 +20,7 @@ pub const METRICS: &[Metric] = &[
         name: "members who left",
         unit: Unit::Count,
         better: Better::Down,
-        definition: "Number of members who left; dismissals and turnover are not counted.",
+        definition: "Number of members who left; dismissals, turnover and lapses over dues are not counted.",
         source: "guides: exit rights",
         value: Value::SoFar(|r| Some(r.society.exits.len() as f64)),
         ..METRIC_DEFAULTS

@@ -57,7 +57,7 @@ pub const METRICS: &[Metric] = &[
         id: "funders_left_share",
         name: "funders who left",
         topic: Topic::Health,
-        definition: "Share of the members who gave money that left; turnover and dismissals are not counted.",
+        definition: "Share of the members who gave money that left; dismissals, turnover and lapses over dues are not counted.",
         source: "guides: exit rights",
         value: Value::OfRun(|r| {
             let funders = r.society.pool.funders().iter().filter(|funder| funder.paid_in.0 > 0);

@@ -21,6 +21,9 @@ pub struct Dues {
     /// Mean time from the first missed payment until the member pays all that is owed, above 0. Default: 180 days, assumed.
     #[serde(default = "super::file::default_days::<180>")]
     pub paid_up_after: Length,
+    /// Time from the first missed payment after which a member who has not paid up ceases to be one, above 0. Absent: never.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub lapses_after: Option<Length>,
 }
 
 impl Scenario {

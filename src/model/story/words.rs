@@ -138,6 +138,7 @@ pub fn reason(reason: Reason) -> &'static str {
         Reason::Estranged => "it disagrees with the organisation's position",
         Reason::Contagion => "others left",
         Reason::Run => "it fears that earlier leavers will take all the money",
+        Reason::Arrears => "its membership lapses over unpaid dues",
         Reason::Turnover => "it moves on for personal reasons",
         Reason::Planned => "a change sends it away",
         Reason::Expelled => "it was expelled",

@@ -30,7 +30,7 @@ impl Counts {
         let one = f64::from(books.today >= books.root.warm_up.0);
         match *event {
             Event::Left(_, Reason::Dismissed, _) => self.add("dismissed", one),
-            Event::Left(party, reason, _) if reason != Reason::Turnover => {
+            Event::Left(party, reason, _) if !matches!(reason, Reason::Turnover | Reason::Arrears) => {
                 self.add("exits", 1.0);
                 self.add(&format!("exits_{}", books.root.groups[books.group_of(party).idx()].name), 1.0);
             }

@@ -68,7 +68,7 @@ impl<'s> Notices<'s> {
             effects.any(|effect| matches!(effect, Effect::Leaves(who) if !who.notice && who.group == books.group_of(party)));
         let may_leave = match reason {
             Reason::Expelled => return,
-            Reason::Dismissed | Reason::Turnover => true,
+            Reason::Dismissed | Reason::Turnover | Reason::Arrears => true,
             Reason::Planned => is_sent_away || has_run_out,
             _ => has_run_out,
         };

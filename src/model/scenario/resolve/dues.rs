@@ -7,6 +7,7 @@ impl Resolver<'_, '_> {
     pub(super) fn check_dues(&mut self, path: &str, dues: &Dues, n_rows: u32) {
         self.positive_ticks(&format!("{path}.every"), dues.every);
         self.check_nonzero_duration(&format!("{path}.paid_up_after"), dues.paid_up_after);
+        dues.lapses_after.into_iter().for_each(|after| _ = self.positive_ticks(&format!("{path}.lapses_after"), after));
         let n_payments = self.file.horizon.0.div_ceil(dues.every.0.max(1)).max(1) as f64 * f64::from(n_rows);
         let total = dues.amount.major() * n_payments;
         if dues.every.0 > 0 && total > MOST_MONEY {

@@ -37,7 +37,7 @@ impl TextRenderer<'_> {
     }
 
     fn dues_clause(&self, group: GroupId) -> Option<Prose> {
-        let Dues { amount, every, arrears, paid_up_after } = self.scenario.groups[group.idx()].dues?;
+        let Dues { amount, every, arrears, paid_up_after, lapses_after } = self.scenario.groups[group.idx()].dues?;
         let who = the_group(self.scenario, group);
         if amount == Money(0) {
             return Some(Prose::of(format!("the dues of {who} are waived, but earlier arrears are still owed")));
@@ -50,7 +50,10 @@ impl TextRenderer<'_> {
             "the dues of {who} are {} a member, due at the start or on joining and then every {every}",
             self.fmt_money(amount)
         );
-        Some(Prose::of(pays).and_any(arrears.map(stops)).and("whoever leaves pays no more, and gets no dues back"))
+        let lapses = lapses_after.map(|after| format!("a member whose dues are {after} overdue leaves at once, without notice"));
+        Some(
+            Prose::of(pays).and_any(arrears.map(stops)).and_any(lapses).and("whoever leaves pays no more, and gets no dues back"),
+        )
     }
 
     /// The limit, the use of the reserve and the instalments of a kind of decision.

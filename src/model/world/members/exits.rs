@@ -308,7 +308,7 @@ impl World<'_> {
     }
 
     /// A member leaves without notice, with what the exit right gives. The caller updates the seats.
-    pub(super) fn leave_at_once(&mut self, party: PartyId, reason: Reason) {
+    pub(in crate::world) fn leave_at_once(&mut self, party: PartyId, reason: Reason) {
         let set_aside = self.exit_notice_of(party).and_then(|notice| notice.set_aside);
         let mut claim = [self.funder_index(party).map_or(Money(0), |funder| self.exit_claim(funder))];
         exit::settle(self.scenario.organisation.exit.paid, self.treasury.free(), &mut claim);

@@ -2,7 +2,7 @@
 //!
 #![doc = include_str!("../../odd/dues.md")]
 
-use crate::event::Event;
+use crate::event::{Event, Reason};
 use crate::reuse::reusable;
 use crate::scenario::Dues;
 use crate::world::World;
@@ -56,17 +56,32 @@ impl World<'_> {
 
     /// The morning: members pay up, and pay or miss what is due today.
     pub(crate) fn collect_dues(&mut self) {
-        let mut received = Money(0);
+        let (mut received, mut has_lapsed) = (Money(0), false);
         for party in (0..self.dues.accounts.len()).map(PartyId::at) {
             if self.parties.active[party.idx()] {
                 let paid = self.collect_arrears(party) + self.collect_payment(party);
                 self.dues.accounts[party.idx()].paid += paid;
                 received += paid;
+                has_lapsed |= self.end_overdue_membership(party);
             }
         }
         if received > Money(0) {
             self.treasury.receive_income(received);
         }
+        if has_lapsed {
+            self.update_seats(self.now);
+        }
+    }
+
+    /// Sends a member away whose membership lapses today, and returns whether it does.
+    fn end_overdue_membership(&mut self, party: PartyId) -> bool {
+        let Some(since) = self.in_arrears_since(party) else { return false };
+        let grace = self.scenario.groups[self.parties.group[party.idx()].idx()].dues.and_then(|dues| dues.lapses_after);
+        let lapses = grace.is_some_and(|grace| since + grace.ticks(self.root.clock) <= self.now);
+        if lapses {
+            self.leave_at_once(party, Reason::Arrears);
+        }
+        lapses
     }
 
     /// Returns the dues of today's members that fall due from `from` on and before `end`, in major units. Waived dues count as if
