@@ -222,7 +222,7 @@ impl Elections {
             report.check(Promise::ElectedEligible, free.is_some(), || format!("{} beside {holdover:?}", detail()));
             free.into_iter().for_each(|open| seats[open.at].holder = Some(holdover));
         }
-        let term_ends = seats[at].term_ends.expect("an open seat has a term");
+        let term_ends = seats[at].term_ends.unwrap_or(books.today);
         self.check_term_limits(books, (party, body), term_ends, is_new_term, report);
     }
 

@@ -172,7 +172,7 @@ mod tests {
         use Row::{Failed, Harmful, Open, Power, RunsOut, Shortfall, Stopped, Taken, Value, Wait};
         let funding = |notice: u32| Funding {
             pledges: Vec::new(),
-            terms: vec![(Exit::resigning(folkmoot_base::units::Ticks(notice)), None)],
+            terms: vec![(Exit::resigning(folkmoot_base::units::Ticks(notice)), None, Vec::new())],
             requests: Vec::new(),
         };
         // The criterion, where the leader lags, where its rival lags, and whether their funding is the same.
