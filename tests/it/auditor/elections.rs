@@ -29,6 +29,10 @@ struct OpenSeat {
     nominee: Option<(PartyId, bool)>,
     /// The last day on which it was opened, had a nominee, or waited for somebody to bring the motion.
     last_active: u32,
+    /// Whether its nominee has failed, and the next has yet to be put forward.
+    awaits_next: bool,
+    /// Whether nobody may have been there last night to bring its motion.
+    lacks_mover: bool,
 }
 
 #[derive(Default)]
@@ -113,9 +117,11 @@ impl Elections {
         let today = books.today;
         let mut seats = self.open_seats.iter_mut().filter(|seat| seat.body == body);
         let Event::Decided(_, outcome) = *event else {
-            let free = seats.filter(|seat| seat.nominee.is_none()).min_by_key(|seat| seat.last_active + 1 < today);
+            let staleness =
+                |seat: &&mut OpenSeat| if seat.awaits_next || seat.lacks_mover { 0 } else { (today - seat.last_active).min(2) };
+            let free = seats.filter(|seat| seat.nominee.is_none()).min_by_key(staleness);
             let Some(free) = free else { return };
-            free.nominee = Some((party, false));
+            (free.nominee, free.awaits_next) = (Some((party, false)), false);
             let seats = &mut books.offices.seats[body.idx()];
             if let Some(own) = seats.iter().position(|seat| seat.holder == Some(party)) {
                 seats[own].holder = seats[free.at].holder;
@@ -125,6 +131,7 @@ impl Elections {
         };
         if let Some(seat) = seats.find(|seat| seat.nominee == Some((party, false))) {
             (seat.nominee, seat.last_active) = ((outcome == Outcome::Executed).then_some((party, true)), today);
+            seat.awaits_next = true;
             self.refused.extend(seat.nominee.is_none().then_some((party, body)));
         }
     }
@@ -141,8 +148,9 @@ impl Elections {
 
     fn open_poll(&mut self, books: &mut Books, body: BodyId, n_open: usize, report: &mut Report) {
         let (rule, today, seats) = (rule_of(books, body), books.today, books.offices.seats[body.idx()].clone());
-        let is_pending =
-            |at: usize| self.open_seats.iter().any(|open| (open.body, open.at) == (body, at) && open.nominee.is_some());
+        let is_pending = |at: usize| {
+            self.open_seats.iter().any(|open| (open.body, open.at) == (body, at) && (open.nominee.is_some() || open.awaits_next))
+        };
         let turns = seats.iter().enumerate().filter_map(|(at, seat)| Some((seat.turn(rule, today)?, seat.vacant_since, at)));
         let turns = turns.filter(|(turn, _, at)| *turn == 0 || !is_pending(*at));
         let mut turns: Vec<(u32, u32, usize)> = turns.collect();
@@ -172,7 +180,16 @@ impl Elections {
             let (holder, ends) = (seats[at].holder.filter(|_| stays), Elections::end_of_term(books, body, &seats[at], place));
             books.offices.seats[body.idx()][at] =
                 Seat { holder, term_ends: Some(ends), mandate_ends: next_regular.unwrap_or(ends), vacant_since: today };
-            self.open_seats.push(OpenSeat { body, at, is_new_term, needs_confirmation, nominee: None, last_active: today });
+            self.open_seats.push(OpenSeat {
+                body,
+                at,
+                is_new_term,
+                needs_confirmation,
+                nominee: None,
+                last_active: today,
+                awaits_next: false,
+                lacks_mover: false,
+            });
         }
     }
 
@@ -222,8 +239,10 @@ impl Elections {
             report.check(Promise::ElectedEligible, free.is_some(), || format!("{} beside {holdover:?}", detail()));
             free.into_iter().for_each(|open| seats[open.at].holder = Some(holdover));
         }
-        let term_ends = seats[at].term_ends.unwrap_or(books.today);
-        self.check_term_limits(books, (party, body), term_ends, is_new_term, report);
+        // A seat of a dissolved body has no term, and is held only until the election.
+        if let Some(term_ends) = seats[at].term_ends {
+            self.check_term_limits(books, (party, body), term_ends, is_new_term, report);
+        }
     }
 
     fn check_term_limits(
@@ -262,8 +281,15 @@ impl Elections {
         for seat in self.open_seats.iter_mut().filter(|seat| matches!(seat.nominee, Some((_, true)))) {
             seat.nominee = None;
         }
+        let open = Vec::from_iter(self.open_seats.iter().map(|seat| (seat.body, seat.at)));
         for seat in self.open_seats.iter_mut().filter(|seat| seat.last_active + 1 >= books.today) {
-            if books.rules.bodies[seat.body.idx()].confirmation.is_some_and(|source| has_no_mover(books, source)) {
+            seat.awaits_next &= seat.last_active == books.today;
+            let is_settled = |(at, _): &(usize, &Seat)| !open.contains(&(seat.body, *at));
+            let settled =
+                books.offices.seats[seat.body.idx()].iter().enumerate().filter(is_settled).filter_map(|(_, it)| it.holder);
+            let motions = books.rules.bodies[seat.body.idx()].confirmation;
+            seat.lacks_mover = motions.is_some_and(|source| has_no_mover(books, source, &Vec::from_iter(settled)));
+            if seat.lacks_mover {
                 seat.last_active = books.today;
             }
         }
@@ -288,11 +314,13 @@ impl Elections {
     }
 }
 
-/// Returns whether all the bodies that could bring a motion were empty today.
-fn has_no_mover(books: &Books, source: SourceId) -> bool {
+/// Returns whether all the bodies that could bring a motion were empty today, but for one who may be the candidate.
+fn has_no_mover(books: &Books, source: SourceId, no_candidates: &[PartyId]) -> bool {
     let source = &books.rules.sources[source.idx()];
     let deciders = books.rules.kinds[source.kind.idx()].route.iter().filter_map(|stage| stage.decider.body(source.own_body));
-    deciders.chain([source.body]).all(|body| books.rolls_since(body, books.today).any(|roll| roll.is_empty()))
+    deciders.chain([source.body]).all(|body| {
+        books.rolls_since(body, books.today).any(|roll| roll.len() <= 1 && !roll.iter().any(|it| no_candidates.contains(it)))
+    })
 }
 
 /// A seat whose mandate ends today does not count, unless there is a cooling-off time.

@@ -37,7 +37,8 @@ impl<'s> Notices<'s> {
             }
             Event::GaveNotice(party, _) => {
                 let cause = earlier.iter().rfind(|event| !matches!(event, Event::GaveNotice(..)));
-                self.check_notice(books, party, cause == Some(&Event::Protest(State::RageQuit)), report);
+                let could_protest = !earlier.contains(&Event::Joined(party));
+                self.check_notice(books, party, could_protest && cause == Some(&Event::Protest(State::RageQuit)), report);
             }
             Event::TookBack(party) => {
                 let is_allowed = self.given.remove(&party).is_some_and(|it| it.terms.notice.retractable && !it.is_rage_quit);

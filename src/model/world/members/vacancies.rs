@@ -3,7 +3,7 @@
 use crate::event::Event;
 use crate::scenario::Eligibility;
 use crate::world::World;
-use crate::world::attention::readers::StageAction;
+use crate::world::attention::readers::{Flags, StageAction};
 use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
 use folkmoot_base::units::{BodyId, PartyId, Tick};
 
@@ -73,11 +73,15 @@ impl World<'_> {
     /// Open stages no longer wait for a party: those of the proposals of which this is true. Ballots that it has cast stay
     /// until the morning, and for good in a stage with a record date.
     pub(in crate::world) fn withdraw_from_open_stages(&mut self, party: PartyId, applies: impl Fn(&ProposalState) -> bool) {
-        let World { open_proposals, states, reading_queue, parties, .. } = self;
+        let World { open_proposals, states, routes, reading_queue, parties, .. } = self;
         for slot in open_proposals.open() {
             let state = &mut states[slot.idx()];
             if applies(state) {
                 state.readers.clear_away(reading_queue, party, *slot);
+                // A joint ballot is filled in on the last day, also by those who read the proposal long before.
+                let is_joint = state.stage_state.live && routes[slot.idx()][state.stage_state.stage.idx()].mechanism.is_joint();
+                let is_to_come = is_joint && state.seats(party) && state.readers.act[party.idx()] == StageAction::None;
+                state.readers.marks[party.idx()].set_if(Flags::MAY_ACT, is_to_come);
                 let run = state.stage_state.run_of[parties.group[party.idx()].idx()];
                 state.stage_state.touched |= state.stage_state.live && state.give_up(party.idx(), run);
             }

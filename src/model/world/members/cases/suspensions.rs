@@ -107,6 +107,11 @@ impl World<'_> {
                 self.update_seats(self.now + Ticks(1));
             }
         }
+        let n_before = self.cases.open.len();
         self.cases.open.retain(Case::is_open);
+        if self.cases.open.len() < n_before {
+            // Those who are cleared have a say on the other cases again.
+            self.update_seats(self.now + Ticks(1));
+        }
     }
 }
