@@ -163,8 +163,8 @@ fn a_comparison_reads_in_plain_words() {
     let metrics = "harm_passed_share,delay_p90_days,captured";
     let told = printed(&["compare", PARTNERSHIP, "--with", ONE_DAY, "--replicates", "20", "--metrics", metrics]);
     expect![[r#"
-        Compared with partnership, day differs significantly in 3 chosen metrics: captured, 50.0 points
-        higher (worse); harmful proposals passed, 1.90 points higher (worse); long wait, 1.93 days shorter
+        Compared with partnership, day differs significantly in 3 chosen metrics: captured, 55.0 points
+        higher (worse); harmful proposals passed, 2.26 points higher (worse); long wait, 2.03 days shorter
         (better).
 
         A  partnership: folkmoot run scenarios/partnership.toml --seed 7 --replicates 20
@@ -176,21 +176,21 @@ fn a_comparison_reads_in_plain_words() {
         B - A: what changes from partnership to day
 
         metric             A               B               difference              runs  pairing  p        best
-        harm_passed_share  31.6 %          33.5 %          +1.90 (+1.06 to +2.74)  20    x17.5    < 0.001  A 83 %, B 18 %
-        delay_p90_days     9.65 days       7.72 days       -1.93 (-2.11 to -1.75)  20    x8.53    < 0.001  A 0 %, B 100 %
-        captured           40.0 % of runs  90.0 % of runs  +50.0 (+22.2 to +68.8)  20    x1.32    0.002    A 75 %, B 25 %
+        harm_passed_share  31.5 %          33.7 %          +2.26 (+1.19 to +3.32)  20    x10.7    < 0.001  A 83 %, B 18 %
+        delay_p90_days     9.65 days       7.62 days       -2.03 (-2.24 to -1.81)  20    x5.11    < 0.001  A 0 %, B 100 %
+        captured           40.0 % of runs  95.0 % of runs  +55.0 (+26.7 to +73.6)  20    x1.16    < 0.001  A 78 %, B 23 %
 
         2868 proposals were submitted in A, 2860 in B, 2860 of them in both.
-        The outcome changed for 93 of these proposals, over all runs.
+        The outcome changed for 94 of these proposals, over all runs.
 
-          37 carried out in A, rejected in B (8 of them harmful). In A, stage core: it has consent; in B, stage core: it has no consent.
+          38 carried out in A, rejected in B (10 of them harmful). In A, stage core: it has consent; in B, stage core: it has no consent.
           plans-2 of replicate 1:
             A: day 489: stage core ends the same day: four of four took part, nobody objected; it has consent.
                folkmoot trace scenarios/partnership.toml --seed 7 --replicate 1 --proposal plans-2
             B: day 489: stage core ends the same day: four of four took part, three objections upheld; it has no consent.
                folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 1 --proposal plans-2
 
-          23 rejected in A, carried out in B (23 of them harmful). In A, stage review: it is blocked; in B, stage review: it passes.
+          26 rejected in A, carried out in B (26 of them harmful). In A, stage review: it is blocked; in B, stage review: it passes.
           adversary-17 of replicate 0:
             A: day 487: stage review ends after 4 days: six of six read it, two objections upheld, two not yet judged; it is blocked.
                folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal adversary-17
@@ -208,7 +208,7 @@ fn a_comparison_reads_in_plain_words() {
           adversary-20 of replicate 0:
             A: day 573: stage core ends after 3 days: three of three took part, one objection upheld; it has no consent.
                folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal adversary-20
-            B: day 573: stage core ends after 3 days: two of three took part, nobody objected; it has consent.
+            B: day 573: stage core ends after 3 days: three of three took part, nobody objected; it has consent.
                folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 0 --proposal adversary-20
 
           4 still open at the end in A, carried out in B. In A, not decided by the end; in B, stage review: it passes.
@@ -218,13 +218,13 @@ fn a_comparison_reads_in_plain_words() {
             B: day 729: stage review ends after 1 day: two of six read it, nobody objected; it passes.
                folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 0 --proposal research-32
 
-          3 lapsed in A, rejected in B (1 of them harmful). In A, stage core: it has consent; in B, stage core: it has no consent.
-          plans-4 of replicate 4:
-            A: day 461: stage core ends after 1 day: four of four took part, nobody objected; it has consent.
-               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 4 --proposal plans-4
-            B: day 461: stage core ends after 1 day: four of four took part, one objection upheld; it has no consent.
-               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 4 --proposal plans-4
-          9 more changed in 6 other ways.
+          2 lapsed in A, rejected in B (1 of them harmful). In A, stage core: it has consent; in B, stage core: it has no consent.
+          plans-2 of replicate 5:
+            A: day 531: stage core ends after 5 days: three of four took part, nobody objected; it has consent.
+               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 5 --proposal plans-2
+            B: day 531: stage core ends after 5 days: three of four took part, two objections upheld; it has no consent.
+               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 5 --proposal plans-2
+          7 more changed in 5 other ways.
     "#]].assert_eq(&told);
 }
 

@@ -97,7 +97,7 @@ fn every_event_has_a_sentence_of_its_own() {
         voted: community_representative votes in favour
         objected: community_representative objects (self-dealing)
         judged: the objection of community_representative is dismissed by two judges
-        stage_ended: stage cell ends the same day: nobody of no took part, nobody objected; it has no consent
+        stage_ended: stage cell ends the same day: nobody is left to decide
         escalated: it is escalated to vote
         revised: it goes back to its proposer, who concedes half
         decided: it is rejected the same day
@@ -260,10 +260,10 @@ fn a_run_is_told_day_by_day() {
                     (adversary-2, harmful: worth -1.62 on the merit scale).
         Day 31.   core 1 makes a proposal (budgets-1, harmful: worth -0.06 on the merit scale).
                   core 1 makes a proposal (plans-1, good: worth 1.29 on the merit scale).
-        Day 34.   adversary-2: core 2 objects (over budget); stage core ends after 4 days: two of three took
-                    part, one objection upheld; it has no consent; without core 2 the outcome would have
-                    been different; it is rejected after 4 days.
-                  plans-1: stage core ends after 3 days: three of four took part, nobody objected; it has
+        Day 34.   adversary-2: core 2 objects (over budget); stage core ends after 4 days: three of three
+                    took part, one objection upheld; it has no consent; without core 2 the outcome would
+                    have been different; it is rejected after 4 days.
+                  plans-1: stage core ends after 3 days: four of four took part, nobody objected; it has
                     consent.
 
         In the whole run
