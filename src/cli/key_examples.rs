@@ -64,6 +64,7 @@ fn find_at_path<'n, 't>(node: &'n Node<'t>, path: &[&str]) -> Option<(Vec<String
     let below = |key: String, node| find_at_path(node, rest).map(|(way, found)| ([way, vec![key]].concat(), found));
     match node.get_ref() {
         DeValue::String(option) => (option == word && rest.is_empty()).then(|| (Vec::new(), node)),
+        DeValue::Array(_) if *word != "*" => None,
         DeValue::Array(list) => list.iter().enumerate().find_map(|(idx, node)| below(idx.to_string(), node)),
         _ => entries(node)
             .filter(|(key, _)| *word == "*" || key.get_ref() == word)

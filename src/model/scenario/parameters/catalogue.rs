@@ -148,7 +148,10 @@ impl Term {
             option.details = archetype_defaults_text(&way.shape["const"]).unwrap_or_default();
         }
         let forms = if way.of == Some("LawTable") { vec!["DISTRIBUTION".to_owned()] } else { option.forms.clone() };
-        self.options.push(option);
+        // A key that takes one option or a list of them has each only once.
+        if self.options.iter().all(|known| known.name != option.name) {
+            self.options.push(option);
+        }
         forms
     }
 
@@ -220,7 +223,9 @@ mod tests {
     /// Values of a term in which each form of it, and of all below it, stands once.
     fn values(term: &Term, forms: &[String]) -> Vec<toml::Value> {
         let read = |form: &String| {
-            let filled = PLACEHOLDERS.iter().fold(form.clone(), |form, (name, value, _)| form.replace(name, value));
+            // The one text that is parsed as it is read.
+            let form = if term.name == "year_starts" { form.replace("TEXT", "\"6 April\"") } else { form.clone() };
+            let filled = PLACEHOLDERS.iter().fold(form, |form, (name, value, _)| form.replace(name, value));
             filled.parse::<toml::Value>().unwrap_or_else(|error| panic!("{}: {error}", term.path))
         };
         assert!(!forms.is_empty() && !term.meaning.is_empty(), "{}", term.path);
