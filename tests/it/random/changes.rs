@@ -173,7 +173,11 @@ impl MemberWatch {
                 Event::Elected(party, body) => today == 0 || self.has_seat(world, party, body),
                 Event::Submitted(proposal) => {
                     let (at, table) = (proposal.idx(), world.proposals());
-                    self.has_seat(world, table.proposer()[at], world.rules().sources[table.source()[at].idx()].body)
+                    let source = &world.rules().sources[table.source()[at].idx()];
+                    let deciders = world.route_of(proposal).iter().filter_map(|stage| stage.decider.body(source.own_body));
+                    let stand_ins = deciders.chain(world.rules().bodies[source.body.idx()].eligibility.deputy);
+                    let mut bodies = stand_ins.filter(|_| source.is_motion).chain([source.body]);
+                    bodies.any(|body| self.has_seat(world, table.proposer()[at], body))
                 }
                 _ => true,
             };
