@@ -35,7 +35,8 @@ pub fn scores(proposal: &Proposal, terms: &Terms) -> Vec<(u32, Amount)> {
                     split_weight += part;
                 }
             }
-            Choice::Answer(_) | Choice::Unknown => {}
+            Choice::Points(points) => points.iter().for_each(|(option, n)| split[position(option)] += weight.votes() * n),
+            Choice::Answer(_) | Choice::Unknown | Choice::Invalid => {}
         }
     }
     if proposal.kind == QUADRATIC {

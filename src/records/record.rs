@@ -4,7 +4,7 @@ use crate::amount::Amount;
 use crate::ballot::{Answer, Ballot, Choice};
 use crate::moment::Moment;
 use crate::rule::Rules;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 /// An organisation's past votes.
 #[derive(Clone, Debug)]
@@ -57,9 +57,54 @@ pub(crate) struct Proposal {
     pub ballots: Vec<Ballot>,
     /// Whether it chooses among options, rather than between yes and no.
     pub is_poll: bool,
+    /// How the source counts it, if it is a poll.
+    pub poll: PollTerms,
+    /// The score that the source states for each option, by the poll's own method.
+    pub stated_scores: Vec<Option<Amount>>,
+    /// The options that the source says won.
+    pub stated_winners: Vec<u32>,
+    /// Why it cannot be counted, as in "the type `rank` is not known".
+    pub unsupported: Option<String>,
     /// Where the ballots differ from the stated totals.
     pub discrepancies: Vec<Discrepancy>,
 }
+
+/// How a poll is counted, and what it awards.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct PollTerms {
+    /// Without one, rankings get a run-off and other ballots are added up.
+    pub method: Option<Method>,
+    /// The number of winners of an election; without it, one.
+    pub seats: Option<u32>,
+    pub budget: Option<Amount>,
+    /// What each option costs, if there is a budget.
+    pub costs: Vec<Amount>,
+}
+
+/// A way to count a poll.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum Method {
+    /// Adds approvals, points or shares; a ranking counts for its first preference.
+    Sum,
+    /// Snapshot's: adds square roots.
+    Quadratic,
+    /// Snapshot's instant run-off.
+    RunOff,
+    /// Snapshot's.
+    Copeland,
+    /// Of `n` options, the first preference gets `n` points.
+    Borda,
+    /// The Scottish single transferable vote.
+    Stv,
+    /// Funds the options with the most votes while they fit the budget.
+    Greedy,
+    /// The method of equal shares.
+    EqualShares,
+}
+
+/// What the name of an anonymous ballot starts with. Such a name stands for one ballot, not for a member.
+pub(crate) const ANONYMOUS: &str = "anonymous ";
 
 impl Proposal {
     pub fn is_decided(&self) -> bool {

@@ -118,7 +118,7 @@ fn cast_ballots(listed: &mut ProposalDraft, readings: &BTreeMap<u32, Reading>, s
 }
 
 fn finish_proposal(listed: ProposalDraft, answers: Option<&[Answer]>) -> Proposal {
-    let ProposalDraft { mut proposal, stated_scores, stated_weight, stated_ballots, .. } = listed;
+    let ProposalDraft { mut proposal, stated_weight, stated_ballots, .. } = listed;
     let readable = || proposal.ballots.iter().map(|ballot| &ballot.choice).filter(|choice| **choice != Choice::Unknown);
     let has_other_labels = !proposal.options.is_empty() && answers.is_none();
     proposal.is_poll |=
@@ -127,10 +127,11 @@ fn finish_proposal(listed: ProposalDraft, answers: Option<&[Answer]>) -> Proposa
         let highest = readable().flat_map(Choice::options).max().unwrap_or(0).clamp(2, MAX_NUMBERED_OPTIONS);
         proposal.options = (1..=highest).map(|option| option.to_string()).collect();
     }
-    if let Some(answers) = answers.filter(|answers| answers.len() == stated_scores.len() && !proposal.is_poll) {
+    if let Some(answers) = answers.filter(|answers| answers.len() == proposal.stated_scores.len() && !proposal.is_poll) {
+        let stated_scores = std::mem::take(&mut proposal.stated_scores);
         let stated =
             |wanted| answers.iter().zip(&stated_scores).filter(|(answer, _)| **answer == wanted).map(|(_, score)| *score).sum();
-        (proposal.stated_yes, proposal.stated_no) = (Some(stated(Answer::Yes)), Some(stated(Answer::No)));
+        (proposal.stated_yes, proposal.stated_no) = (stated(Answer::Yes), stated(Answer::No));
     }
     proposal.opens = proposal.opens.or_else(|| Moment::parse_date(&proposal.id));
     if proposal.ballots.is_empty() && [stated_weight, stated_ballots].contains(&Some(Amount::ZERO)) {

@@ -41,6 +41,7 @@ pub fn read(
         Mark::Known(Known::No) => Choice::Answer(Answer::No),
         Mark::Known(Known::Abstain) => Choice::Answer(Answer::Abstain),
         Mark::Known(Known::Unreadable) => Choice::Unknown,
+        Mark::Known(Known::Invalid) => Choice::Invalid,
         Mark::Known(Known::Absent) => return Ok(Reading::Absent),
         Mark::Cells(cells) => {
             if proposal.kind.is_empty() {
@@ -91,5 +92,5 @@ fn read_text(text: &str, proposal: &mut Proposal, answers: Option<&[Answer]>, ma
 
 /// Returns whether a text is a list, a ranking or a split of options.
 pub fn names_several_options(text: &str) -> bool {
-    text.contains(['+', '>', '=']) && Choice::parse_options(text).is_some()
+    text.contains(['+', '>', '=', ':']) && Choice::parse_options(text).is_some()
 }

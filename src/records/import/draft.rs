@@ -32,6 +32,7 @@ pub enum Known {
     Abstain,
     Absent,
     Unreadable,
+    Invalid,
 }
 
 impl From<Answer> for Mark {
@@ -68,8 +69,6 @@ pub struct ProposalDraft {
     pub has_roll: bool,
     /// Whether its amounts were read with [`PROVISIONAL_DECIMALS`].
     pub has_raw_amounts: bool,
-    /// The stated weight of each option.
-    pub stated_scores: Vec<Amount>,
     pub stated_weight: Option<Amount>,
     pub stated_ballots: Option<Amount>,
 }
@@ -150,6 +149,13 @@ impl Draft {
     pub fn note(&mut self, file: &str, message: &str, hint: &str) {
         if !self.notes.iter().any(|note| note.message == message) {
             self.notes.push(Problem::of_file(file, message).hint(hint).note());
+        }
+    }
+
+    /// Adds a warning once. Unlike a note, it says that something was not understood, and the summary counts it.
+    pub fn warn(&mut self, file: &str, message: &str, hint: &str) {
+        if !self.notes.iter().any(|note| note.message == message) {
+            self.notes.push(Problem::of_file(file, message).hint(hint).warning());
         }
     }
 

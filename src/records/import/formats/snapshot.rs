@@ -87,8 +87,7 @@ pub fn read_proposals(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Re
             let message = "leaving out quorums of the type `rejection`, which the votes against must reach to stop a proposal";
             draft.note(table.file, message, "these proposals are counted by their majority alone");
         }
-        let ProposalDraft { proposal, stated_scores, stated_weight, stated_ballots, .. } =
-            draft.listed(row.name(id, "a proposal")?);
+        let ProposalDraft { proposal, stated_weight, stated_ballots, .. } = draft.listed(row.name(id, "a proposal")?);
         proposal.kind = row.text(kind).to_owned();
         proposal.is_poll |= !["", "basic", "single-choice"].contains(&row.text(kind));
         proposal.options = parse_list(row.text(choices));
@@ -100,7 +99,7 @@ pub fn read_proposals(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Re
         update(&mut proposal.quorum, row.amount(quorum, decimals)?.filter(|_| !is_rejection_quorum));
         update(stated_weight, row.amount(total, decimals)?);
         update(stated_ballots, row.amount(votes.filter(|column| !row.text(*column).starts_with('[')), 0)?);
-        *stated_scores = parse_list(row.text(scores)).iter().map_while(|score| Amount::parse(score, decimals)).collect();
+        proposal.stated_scores = parse_list(row.text(scores)).iter().map(|score| Amount::parse(score, decimals)).collect();
         Ok(())
     })?;
     Ok(true)
