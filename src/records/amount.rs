@@ -1,7 +1,7 @@
 //! Exact amounts of voting weight.
 
 use folkmoot_base::units::{Ratio, Weight};
-use serde::{Serialize, Serializer};
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::fmt;
 
 /// Decimal places that are kept: those of most tokens.
@@ -27,7 +27,7 @@ impl Amount {
     }
 
     pub(crate) fn from_votes(votes: f64) -> Amount {
-        Amount((votes * 1e6).round() as u128 * PER_WEIGHT)
+        Amount(((votes * 1e6).round() as u128).saturating_mul(PER_WEIGHT))
     }
 
     /// Rounds down to the engine's unit.
@@ -68,6 +68,12 @@ impl std::iter::Sum for Amount {
     }
 }
 
+impl std::ops::AddAssign for Amount {
+    fn add_assign(&mut self, other: Amount) {
+        self.0 = self.0.saturating_add(other.0);
+    }
+}
+
 impl fmt::Display for Amount {
     fn fmt(&self, out: &mut fmt::Formatter) -> fmt::Result {
         match (self.0 / Amount::ONE.0, self.0 % Amount::ONE.0) {
@@ -80,6 +86,16 @@ impl fmt::Display for Amount {
 impl Serialize for Amount {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.collect_str(self)
+    }
+}
+
+impl<'de> Deserialize<'de> for Amount {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Amount, D::Error> {
+        let text = match toml::Value::deserialize(deserializer)? {
+            toml::Value::String(text) => text,
+            other => other.to_string(),
+        };
+        Amount::parse(&text, 0).ok_or_else(|| serde::de::Error::custom(format!("expected an amount from 0, found `{text}`")))
     }
 }
 

@@ -5,7 +5,8 @@
 use crate::amount::{Amount, PER_WEIGHT};
 use crate::ballot::{Answer, Ballot};
 use crate::invalid;
-use crate::record::{Proposal, Record};
+use crate::polls::{self, PollResult};
+use crate::record::{PollTerms, Proposal, Record};
 use crate::rule::{CapBase, Keys, Rules, Weighing, Weights, with_amount, with_margin};
 use folkmoot_base::rules::majority::Majority;
 use folkmoot_base::rules::quorum::{Quorum, Rounding};
@@ -119,6 +120,16 @@ impl<'r> Counter<'r> {
             self.check(&terms, proposal)?;
         }
         Ok(terms)
+    }
+
+    /// Counts a poll, and returns the terms that the rule gives it too.
+    pub fn count_poll(&self, proposal: &Proposal, terms: &Terms) -> Result<(PollTerms, PollResult), Problems> {
+        let poll_terms = polls::terms_under(proposal, terms.rule);
+        let result = polls::count(proposal, &poll_terms, &|weight| terms.adjust(weight)).map_err(|reason| {
+            let (expected, found) = (format!("a rule that can count `{}`", proposal.id), format!("that {reason}"));
+            invalid(&self.rules.name, &expected, &found, "change `method` or `seats`: `folkmoot help recount` lists the methods")
+        })?;
+        Ok((poll_terms, result))
     }
 
     /// Refuses an electorate in the rule that is smaller than the proposal's turnout.

@@ -91,8 +91,10 @@ pub(crate) enum Method {
     Quadratic,
     /// Snapshot's instant run-off.
     RunOff,
-    /// Snapshot's.
+    /// Snapshot's, which breaks ties by mean support.
     Copeland,
+    /// Snapshot's before July 2026.
+    CopelandWithTies,
     /// Of `n` options, the first preference gets `n` points.
     Borda,
     /// The Scottish single transferable vote.
@@ -116,6 +118,16 @@ impl Proposal {
         self.discrepancies.is_empty()
     }
 
+    pub fn n_invalid(&self) -> usize {
+        self.ballots.iter().filter(|ballot| ballot.choice == Choice::Invalid).count()
+    }
+
+    /// Names some of its options.
+    pub fn labels(&self, options: &[u32]) -> String {
+        let label = |option: &u32| self.options.get(*option as usize - 1).cloned().unwrap_or_else(|| option.to_string());
+        Vec::from_iter(options.iter().map(label)).join(" | ")
+    }
+
     pub fn weight_of(&self, answer: Answer) -> Amount {
         self.ballots.iter().filter(|ballot| ballot.choice == Choice::Answer(answer)).map(Ballot::votes).sum()
     }
@@ -126,7 +138,8 @@ impl Proposal {
 pub struct Discrepancy {
     /// The proposal's id.
     pub proposal: String,
-    /// Which total: `yes`, `no`, `weight` (of all ballots) or `ballots` (their number).
+    /// Which total: `yes`, `no`, `abstain`, `weight` (of all ballots), `ballots` (their number), or the score of a poll's
+    /// `option_1`, `option_2` and so on.
     pub total: String,
     /// What the source states; `None` for a decided proposal that has neither a total nor a readable ballot.
     pub stated: Option<Amount>,
@@ -143,23 +156,26 @@ pub struct LeftOut {
     pub cancelled: usize,
     /// Their ballots do not add up to the stated totals.
     pub incomplete: usize,
+    /// Their source counts them in a way that Folkmoot cannot.
+    pub unsupported: usize,
 }
 
 impl Record {
     /// Returns the decided proposals, with or without those whose ballots do not add up, and counts the others.
     pub(crate) fn decided(&self, with_incomplete: bool) -> (Vec<&Proposal>, LeftOut) {
         let count = |outcome| self.proposals.iter().filter(|proposal| proposal.outcome == Some(outcome)).count();
-        let (kept, incomplete): (Vec<_>, Vec<_>) = self
-            .proposals
-            .iter()
-            .filter(|proposal| proposal.is_decided())
-            .partition(|proposal| with_incomplete || proposal.is_complete());
-        (kept, LeftOut { open: count(Outcome::Open), cancelled: count(Outcome::Cancelled), incomplete: incomplete.len() })
+        let decided = self.proposals.iter().filter(|proposal| proposal.is_decided());
+        let (supported, unsupported): (Vec<_>, Vec<_>) = decided.partition(|proposal| proposal.unsupported.is_none());
+        let (kept, incomplete): (Vec<_>, Vec<_>) =
+            supported.into_iter().partition(|proposal| with_incomplete || proposal.is_complete());
+        let (open, cancelled) = (count(Outcome::Open), count(Outcome::Cancelled));
+        (kept, LeftOut { open, cancelled, incomplete: incomplete.len(), unsupported: unsupported.len() })
     }
 
     /// Refuses rules that name something which the record lacks.
     pub(crate) fn check(&self, rules: &Rules) -> Result<(), folkmoot_model::scenario::Problems> {
         let kinds = self.proposals.iter().map(|proposal| proposal.kind.as_str()).collect();
+        rules.check_polls(&self.proposals)?;
         rules.check(&kinds, self.proposals.iter().any(|proposal| proposal.quorum.is_some()))
     }
 

@@ -2,8 +2,8 @@
 
 use crate::amount::Amount;
 use crate::count::{Counter, Terms};
-use crate::polls;
-use crate::record::{LeftOut, Outcome, Proposal, Record};
+use crate::polls::PollResult;
+use crate::record::{LeftOut, Outcome, PollTerms, Proposal, Record};
 use crate::rule::Rules;
 use folkmoot_base::rules::turnout::next_usual;
 use folkmoot_base::units::Ratio;
@@ -34,10 +34,18 @@ pub struct Recount {
 /// How a rule agrees with the recorded outcomes.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Reproduction {
-    /// Decisions with a recorded outcome.
+    /// Decisions with a recorded outcome, and polls with recorded winners.
     pub stated: usize,
     /// The ids of those in which the rule gives the other outcome.
     pub differing: Vec<String>,
+}
+
+impl Reproduction {
+    /// Counts a proposal, if the record states a result for the rule to agree with.
+    fn add(&mut self, proposal: &Proposal, agrees: Option<bool>) {
+        self.stated += usize::from(agrees.is_some());
+        self.differing.extend((agrees == Some(false)).then(|| proposal.id.clone()));
+    }
 }
 
 /// One decision between yes and no.
@@ -101,10 +109,14 @@ pub struct Poll {
     pub ballots: usize,
     /// Under each rule, each option with its score, the highest first.
     pub scores: [Vec<(u32, Amount)>; 2],
-    /// Under each rule, the options with the highest score.
+    /// Under each rule, the options that are elected or funded, or else those with the highest score.
     pub leaders: [Vec<u32>; 2],
-    /// Whether no option leads under both rules.
+    /// Whether no option leads under both rules; with several winners, whether any of them differs.
     pub is_changed: bool,
+    /// Under each rule, whether it fills several seats or shares out a budget. If not, several leaders are a tie.
+    pub has_several_winners: [bool; 2],
+    /// The winners in the record, if that states them.
+    pub recorded: Vec<u32>,
 }
 
 /// A voter without whose ballot some decisions would have had the other outcome.
@@ -133,15 +145,19 @@ pub fn recount(record: &Record, other: Option<&Rules>, with_incomplete: bool) ->
         let is_counted = with_incomplete || proposal.is_complete();
         let terms = |at: usize| counters[at].terms(proposal).map(|terms| Terms { usual_turnout: usual_turnout[at], ..terms });
         if proposal.is_poll {
-            polls.extend(is_counted.then(|| Ok::<_, Problems>(count_poll(proposal, [terms(0)?, terms(1)?]))).transpose()?);
+            if is_counted {
+                let in_force = counters[0].count_poll(proposal, &terms(0)?)?;
+                let new = if other.is_some() { counters[1].count_poll(proposal, &terms(1)?)? } else { in_force.clone() };
+                let stated = Some(&proposal.stated_winners).filter(|winners| !winners.is_empty());
+                reproductions[0].add(proposal, stated.map(|winners| in_force.1.agrees_with(winners, &in_force.0)));
+                polls.push(compare_poll(proposal, [in_force, new]));
+            }
             continue;
         }
         let terms = [terms(0)?, terms(usize::from(is_counted))?];
         let decision = count_decision(proposal, &terms);
-        let reproduction = &mut reproductions[usize::from(!is_counted)];
-        reproduction.stated += usize::from(proposal.outcome.is_some());
-        let differs = proposal.outcome.is_some_and(|outcome| (outcome == Outcome::Passed) != decision.counts[0].passes);
-        reproduction.differing.extend(differs.then(|| proposal.id.clone()));
+        let agrees = proposal.outcome.map(|outcome| (outcome == Outcome::Passed) == decision.counts[0].passes);
+        reproductions[usize::from(!is_counted)].add(proposal, agrees);
         if is_counted {
             count_decisive(proposal, &terms, &mut voters);
             usual_turnout = terms.map(|terms| next_usual(terms.usual_turnout, terms.turnout(&terms.tally(&proposal.ballots))));
@@ -150,9 +166,11 @@ pub fn recount(record: &Record, other: Option<&Rules>, with_incomplete: bool) ->
     }
     let left_out = record.decided(with_incomplete).1;
     if decisions.is_empty() && polls.is_empty() {
-        let LeftOut { open, cancelled, incomplete } = left_out;
-        let found = format!("none: {open} are open, {cancelled} cancelled and {incomplete} incomplete");
-        let hint = "`--incomplete` counts proposals whose ballots do not add up to the stated totals";
+        let LeftOut { open, cancelled, incomplete, unsupported } = left_out;
+        let found = format!(
+            "none: {open} are open, {cancelled} cancelled, {incomplete} incomplete and {unsupported} of a kind that cannot be counted"
+        );
+        let hint = "`--incomplete` counts proposals whose ballots do not add up to the stated totals; problems.csv lists all";
         return Err(crate::invalid(&record.name, "a decided proposal", &found, hint));
     }
     let decisive = record.voters.iter().zip(voters).filter(|(_, (_, decisive))| *decisive != [0; 2]);
@@ -208,16 +226,19 @@ fn count_decisive(proposal: &Proposal, terms: &[Terms; 2], voters: &mut [(usize,
     }
 }
 
-fn count_poll(proposal: &Proposal, terms: [Terms; 2]) -> Poll {
-    let scores = terms.map(|terms| polls::scores(proposal, &terms));
-    let leaders = scores.each_ref().map(|scores| polls::leaders(scores));
-    let is_changed = leaders[0] != leaders[1] && !leaders[0].iter().any(|option| leaders[1].contains(option));
+fn compare_poll(proposal: &Proposal, counts: [(PollTerms, PollResult); 2]) -> Poll {
+    let has_several_winners = counts.each_ref().map(|(terms, _)| terms.has_several_winners());
+    let [(_, in_force), (_, new)] = counts;
+    let n_shared = in_force.winners.iter().filter(|option| new.winners.contains(option)).count();
+    let is_same = n_shared == in_force.winners.len() && n_shared == new.winners.len();
     Poll {
         proposal: proposal.id.clone(),
         options: proposal.options.clone(),
         ballots: proposal.ballots.len(),
-        scores,
-        leaders,
-        is_changed,
+        is_changed: !is_same && (n_shared == 0 || has_several_winners != [false; 2]),
+        scores: [in_force.scores, new.scores],
+        leaders: [in_force.winners, new.winners],
+        has_several_winners,
+        recorded: proposal.stated_winners.clone(),
     }
 }

@@ -1,18 +1,20 @@
 //! The rule by which a record is counted: the keys of a scenario's `vote` that bear on the count, and a few that only a record needs.
 
 use crate::amount::Amount;
+use crate::record::{Method, Proposal};
 use crate::{invalid, settings};
 use folkmoot_base::format;
 use folkmoot_base::rules::majority::Majority;
 use folkmoot_base::rules::quorum::{Quorum, QuorumBase, Rounding};
 use folkmoot_base::rules::weight::{Basis, Curve};
 use folkmoot_base::rules::{Mechanism, Vote};
-use folkmoot_base::text::{Prose, at_least, exact_part};
+use folkmoot_base::text::{Prose, at_least, counted, exact_part};
 use folkmoot_base::units::{Ratio, Weight};
 use folkmoot_base::written::{Factor, Threshold};
 use folkmoot_model::scenario::{Document, Problems, Scenario};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
+use std::num::NonZeroU32;
 use std::path::Path;
 
 const HINT: &str = "copy the record's `rule.toml` and change it; `folkmoot help recount` lists the keys";
@@ -127,6 +129,9 @@ keys! {
     electorate: Weight,
     members: u32,
     ranked: Ranked,
+    method: Method,
+    seats: NonZeroU32,
+    budget: Weight,
 }
 
 impl Keys {
@@ -165,9 +170,9 @@ impl Keys {
             majority => majority.provisions(),
         };
         let threshold = self.threshold.map(|OwnThreshold { counts, times }| {
-            let counted = ["in favour", "cast", "in favour or abstaining", "for or against"][counts as usize];
+            let ballots = ["in favour", "cast", "in favour or abstaining", "for or against"][counts as usize];
             format!(
-                "the votes {counted} must reach {}the proposal's own threshold",
+                "the votes {ballots} must reach {}the proposal's own threshold",
                 times.map_or_else(String::new, |n| format!("{n} times "))
             )
         });
@@ -190,6 +195,10 @@ impl Keys {
                 "the quorum counts recorded weights",
             )
             .and_if(self.ranked == Some(Ranked::FirstPreference), "ranked ballots count for their first preference")
+            .and_if(self.ranked == Some(Ranked::RunOff), "ranked polls are counted by instant run-off")
+            .and_any(self.method.map(Method::description).map(|(polls, count)| format!("{polls} {count}")))
+            .and_any(self.seats.map(|seats| format!("a poll has {}", counted(seats.get(), "winner"))))
+            .and_any(self.budget.map(|budget| format!("a budget is {}", Amount::from(budget))))
             .text()
     }
 }
@@ -256,6 +265,23 @@ impl Rules {
         if !has_thresholds && self.kinds.values().chain([&self.keys]).any(|keys| keys.threshold.is_some()) {
             let hint = "for one amount that holds for all, write `quorum = { for_weight = 1_000 }`";
             return Err(invalid(&self.name, "amounts for `threshold` in the record's column `quorum`", "none", hint));
+        }
+        Ok(())
+    }
+
+    /// Refuses a `method`, `seats` or `budget` that bears on none of the proposals.
+    pub(crate) fn check_polls(&self, proposals: &[Proposal]) -> Result<(), Problems> {
+        let polls = || proposals.iter().filter(|proposal| proposal.is_poll);
+        for keys in self.kinds.values().chain([&self.keys]) {
+            let needs = [
+                keys.method.map(|method| ("method", method)),
+                keys.seats.map(|_| ("seats", Method::Sum)),
+                keys.budget.map(|_| ("budget", Method::Greedy)),
+            ];
+            if let Some((key, method)) = needs.into_iter().flatten().find(|(_, method)| !polls().any(|poll| method.fits(poll))) {
+                let expected = format!("{} in the record, for `{key}`", method.description().0);
+                return Err(invalid(&self.name, &expected, "none", &format!("remove `{key}`, or choose another")));
+            }
         }
         Ok(())
     }

@@ -5,6 +5,7 @@ use crate::cli::number_format::{aligned_table, count, header_row, more_line};
 use crate::cli::{Failure, Output};
 use crate::folder::{refuse_old, refuse_results};
 use crate::records::{ImportSummary, Record, import};
+use crate::text::shortened;
 use folkmoot_base::format::{percent, trimmed};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -36,7 +37,8 @@ A mapping is a TOML file whose values are the headings of columns:
   at the top   decimals, decimal_mark, time_format, snapshot_type
 In JSON, nested keys are joined by dots, and the keys of an object of objects are the column `key`.
 
-It writes proposals.csv, ballots.csv, problems.csv and rule.toml, and holders.csv for a register.";
+It writes proposals.csv, ballots.csv, problems.csv, rule.toml and manifest.toml, and holders.csv for
+a register.";
 
 /// Discrepancies that are listed on the screen.
 const MAX_LISTED: usize = 5;
@@ -73,7 +75,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     }
     refuse_results(&args.out)?;
     let hint = "`--force` replaces it, `--out DIR` writes elsewhere";
-    Record::FILES.iter().try_for_each(|name| refuse_old(&args.out.join(name), args.force, hint))?;
+    Record::FILES.iter().chain(&[Record::MANIFEST]).try_for_each(|name| refuse_old(&args.out.join(name), args.force, hint))?;
     let imported = import(&args.files, args.map.as_deref())?;
     report(&imported.notes);
     let output = Output::new(args.json, || text(&imported.summary, &args.out), || &imported.summary);
@@ -89,13 +91,18 @@ fn text(summary: &ImportSummary, out: &Path) -> String {
         (polls, "decided among options"),
         (summary.open, "open"),
         (summary.cancelled, "cancelled"),
+        (summary.unsupported, "that cannot be counted"),
     ];
     let dropped = [
         (summary.without_proposal, "on proposals that the table of proposals lacks"),
         (summary.repeated, "repeated"),
         (summary.replaced, "replaced or revoked"),
     ];
-    let kept = [(summary.zero_weight, "of weight zero"), (summary.without_choice, "whose choice is encrypted or empty")];
+    let kept = [
+        (summary.zero_weight, "of weight zero"),
+        (summary.without_choice, "whose choice is encrypted or empty"),
+        (summary.invalid, "invalid, which count for no option"),
+    ];
     let sentence = |start: &str, parts: String| if parts.is_empty() { parts } else { format!("{start}{parts}.\n") };
     let sentences = [
         format!("Read {ballots_read} of {voters} from {source}.\n"),
@@ -117,17 +124,51 @@ fn text(summary: &ImportSummary, out: &Path) -> String {
     ];
     let numbered =
         "Choices that are numbers or names are read as options. If some mean yes and no, list them under `[words]` in a mapping.";
-    let numbered = if polls == decided && polls > 0 { paragraph(numbered, "") } else { String::new() };
+    let numbered =
+        if polls == decided && polls > 0 && summary.formats.iter().any(|format| ["spreadsheet", "Snapshot"].contains(format)) {
+            paragraph(numbered, "")
+        } else {
+            String::new()
+        };
     let rule = match summary.is_rule_assumed {
         true => format!("The rule in force is assumed; correct it in {}:", out.join("rule.toml").display()),
         false => "The rule in force:".to_owned(),
     };
     format!(
-        "{}{numbered}{}\n{rule}\n{}",
+        "{}{numbered}{}{}\n{rule}\n{}{}",
         paragraph(&sentences.concat(), ""),
         discrepancies(summary),
-        paragraph(&summary.rule, "  ")
+        differing_results(summary),
+        paragraph(&summary.rule, "  "),
+        caution(summary),
     )
+}
+
+/// Keeps a summary from reading as plain success.
+fn caution(summary: &ImportSummary) -> String {
+    match summary.warnings {
+        0 => String::new(),
+        n => format!("\nThe import gave {}. Check before you rely on the record.\n", count(n, "warning", "warnings")),
+    }
+}
+
+fn differing_results(summary: &ImportSummary) -> String {
+    let differing = &summary.differing_results;
+    if differing.is_empty() {
+        return String::new();
+    }
+    let warning = format!(
+        "The stated result of {} differs from what the ballots give under the rule in force. That rule may be wrong, or ballots \
+         may be missing.",
+        count(differing.len(), "proposal", "proposals")
+    );
+    let short = |text: &str| shortened(text, 30).into_owned();
+    let rows = differing
+        .iter()
+        .take(MAX_LISTED)
+        .map(|it| vec![format!("  {}", short(&it.proposal)), short(&it.stated), short(&it.found)]);
+    let table = aligned_table([header_row("  proposal,stated,by the ballots")].into_iter().chain(rows));
+    format!("\n{}{table}{}", paragraph(&warning, ""), more_line(differing.len(), MAX_LISTED, "more in problems.csv"))
 }
 
 fn discrepancies(summary: &ImportSummary) -> String {
@@ -141,7 +182,7 @@ fn discrepancies(summary: &ImportSummary) -> String {
     let empty =
         Some(summary.ballots_missing).filter(|n| *n > 0).map(|n| format!(" For {n} of them there are no ballots at all."));
     let warning = format!(
-        "The ballots of {} of the {} are missing or do not add up to the stated totals, so the export may be truncated.{}{} Such proposals are left out of \
+        "The ballots of {} of the {} are missing or do not add up to the stated totals, so the export may be truncated, or counted in another way.{}{} Such proposals are left out of \
          `recount`, `fit` and `backtest` unless `--incomplete` is given.",
         summary.incomplete,
         count(summary.decided, "decided proposal", "decided proposals"),
@@ -150,7 +191,7 @@ fn discrepancies(summary: &ImportSummary) -> String {
     );
     let rows = summary.discrepancies.iter().take(MAX_LISTED).map(|it| {
         vec![
-            format!("  {}", crate::text::shortened(&it.proposal, 30)),
+            format!("  {}", shortened(&it.proposal, 30)),
             it.total.clone(),
             it.stated.map_or("none".to_owned(), |stated| trimmed(stated.votes(), 4)),
             trimmed(it.found.votes(), 4),

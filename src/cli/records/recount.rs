@@ -28,7 +28,11 @@ A file of rules states a whole rule: it takes nothing from the rule in force. It
   quorum_on    \"recorded\" or \"adjusted\": the weights that quorums count, if the rule changes them
   cap_of       \"electorate\" (the default) or \"cast\": what `cap` is a share of
   electorate, members               total weight and number of members, where the record lacks them
-  ranked       \"run_off\" (the default) or \"first_preference\"
+  method       for the polls that it fits, instead of their own: \"sum\", \"quadratic\"; for rankings
+               \"run_off\", \"stv\", \"borda\", \"copeland\", \"copeland_with_ties\"; for a budget
+               \"greedy\", \"equal_shares\"
+  ranked       \"run_off\" or \"first_preference\", for ranked polls only
+  seats, budget                     instead of a poll's own
   [kinds.NAME] keys that differ for one kind of decision
 
 It writes decisions.csv, polls.csv, decisive.csv and plots/recount.svg and .png, and replaces those

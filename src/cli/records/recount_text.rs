@@ -12,6 +12,9 @@ const MAX_LISTED: usize = 10;
 /// Letters of an id or a name that are shown.
 const ID_WIDTH: usize = 24;
 
+/// Letters of a list of options that are shown.
+const LIST_WIDTH: usize = 400;
+
 pub fn render(report: &Recount, has_other: bool) -> String {
     let rule = format!("\nThe rule in force:\n{}", paragraph(&report.rules[0], "  "));
     let in_force = [reproduction(report), left_out_line(&report.left_out), rounding(report), rule];
@@ -97,8 +100,29 @@ fn change_row(decision: &Decision) -> Vec<String> {
 
 /// Names the options that lead a poll under one of the rules.
 pub fn leaders(poll: &Poll, rule: usize) -> String {
-    let label = |option: &u32| poll.options.get(*option as usize - 1).cloned().unwrap_or_else(|| option.to_string());
-    Vec::from_iter(poll.leaders[rule].iter().map(label)).join(" = ")
+    Vec::from_iter(poll.leaders[rule].iter().map(|option| label(poll, *option))).join(if poll.has_several_winners[rule] {
+        " | "
+    } else {
+        " = "
+    })
+}
+
+fn label(poll: &Poll, option: u32) -> String {
+    poll.options.get(option as usize - 1).cloned().unwrap_or_else(|| option.to_string())
+}
+
+fn winners_only_under(poll: &Poll, rule: usize) -> String {
+    let own = poll.leaders[rule].iter().filter(|option| !poll.leaders[1 - rule].contains(option));
+    Vec::from_iter(own.map(|option| label(poll, *option))).join(" | ")
+}
+
+/// Names a poll, and under it some of its options, each list behind its heading.
+fn poll_lines(poll: &Poll, lists: &[(&str, String)]) -> String {
+    let line = |(heading, options): &(&str, String)| {
+        let options = if options.is_empty() { "none".into() } else { shortened(options, LIST_WIDTH) };
+        paragraph(&format!("{heading}: {options}"), "    ")
+    };
+    format!("  {}\n{}", shortened(&poll.proposal, 3 * ID_WIDTH), lists.iter().map(line).collect::<String>())
 }
 
 fn polls(report: &Recount, has_other: bool) -> String {
@@ -107,15 +131,18 @@ fn polls(report: &Recount, has_other: bool) -> String {
     if report.polls.is_empty() {
         return String::new();
     } else if !has_other {
-        return format!("\nThe leading options of {all} are in polls.csv.\n");
+        let rows =
+            report.polls.iter().take(MAX_LISTED).map(|poll| {
+                poll_lines(poll, &[(if poll.has_several_winners[0] { "winners" } else { "leader" }, leaders(poll, 0))])
+            });
+        return format!("\nThe scores of {all} are in polls.csv.\n{}", rows.collect::<String>());
     }
-    let summary = format!("Another option would have led in {} of {all}, if everybody had voted as they did.", changed.len());
-    let rows = changed
-        .iter()
-        .take(MAX_LISTED)
-        .map(|poll| vec![format!("  {}", shortened(&poll.proposal, ID_WIDTH)), leaders(poll, 0), leaders(poll, 1)]);
-    let header = (!changed.is_empty()).then(|| header_row("  poll,led,would lead"));
-    let table = aligned_table(header.into_iter().chain(rows));
+    let summary = format!("The result would have differed in {} of {all}, if everybody had voted as they did.", changed.len());
+    let lines = |poll: &&Poll| match poll.has_several_winners {
+        [false, false] => poll_lines(poll, &[("led", leaders(poll, 0)), ("would lead", leaders(poll, 1))]),
+        _ => poll_lines(poll, &[("would lose", winners_only_under(poll, 0)), ("would win", winners_only_under(poll, 1))]),
+    };
+    let table: String = changed.iter().take(MAX_LISTED).map(lines).collect();
     format!("\n{}{table}{}", paragraph(&summary, ""), more_line(changed.len(), MAX_LISTED, "more in polls.csv"))
 }
 

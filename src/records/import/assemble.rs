@@ -1,5 +1,6 @@
 //! Turns what was collected into a record: one ballot per voter and proposal, checked against the stated totals.
 
+use super::checks::{StatedTotals, compare_totals};
 use super::choices::{self, Reading};
 use super::draft::{Draft, Entry, Mark, PROVISIONAL_DECIMALS, ProposalDraft};
 use super::mapping::Mapping;
@@ -7,7 +8,7 @@ use super::summary::{Dropped, ImportSummary};
 use crate::amount::{Amount, PLACES};
 use crate::ballot::{Answer, Ballot, Choice};
 use crate::moment::Moment;
-use crate::record::{Discrepancy, Outcome, Proposal};
+use crate::record::Proposal;
 use folkmoot_model::scenario::{Problem, Problems};
 use std::collections::BTreeMap;
 
@@ -38,6 +39,9 @@ pub fn assemble(draft: &mut Draft, mapping: &Mapping, summary: &mut ImportSummar
         for entry in &listed.entries {
             readings.entry(entry.mark).or_insert_with(|| {
                 let reading = choices::read(&draft.marks[entry.mark as usize], &mut listed.proposal, answers.as_deref(), mapping);
+                let is_left_out = listed.proposal.unsupported.is_some();
+                let reading =
+                    reading.or_else(|problem| if is_left_out { Ok(Reading::Cast(Choice::Unknown)) } else { Err(problem) });
                 reading.map_err(|problem| drop(problems.insert(entry.mark, *problem))).unwrap_or(Reading::NotAMember)
             });
         }
@@ -118,9 +122,11 @@ fn cast_ballots(listed: &mut ProposalDraft, readings: &BTreeMap<u32, Reading>, s
 }
 
 fn finish_proposal(listed: ProposalDraft, answers: Option<&[Answer]>) -> Proposal {
-    let ProposalDraft { mut proposal, stated_weight, stated_ballots, .. } = listed;
-    let readable = || proposal.ballots.iter().map(|ballot| &ballot.choice).filter(|choice| **choice != Choice::Unknown);
-    let has_other_labels = !proposal.options.is_empty() && answers.is_none();
+    let ProposalDraft { mut proposal, mut stated_abstain, stated_weight, stated_ballots, is_decision, .. } = listed;
+    let readable = || {
+        proposal.ballots.iter().map(|ballot| &ballot.choice).filter(|choice| !matches!(choice, Choice::Unknown | Choice::Invalid))
+    };
+    let has_other_labels = !proposal.options.is_empty() && answers.is_none() && !is_decision;
     proposal.is_poll |=
         if readable().next().is_some() { readable().any(|choice| choice.answer().is_none()) } else { has_other_labels };
     if proposal.is_poll && proposal.options.is_empty() {
@@ -132,45 +138,16 @@ fn finish_proposal(listed: ProposalDraft, answers: Option<&[Answer]>) -> Proposa
         let stated =
             |wanted| answers.iter().zip(&stated_scores).filter(|(answer, _)| **answer == wanted).map(|(_, score)| *score).sum();
         (proposal.stated_yes, proposal.stated_no) = (stated(Answer::Yes), stated(Answer::No));
+        stated_abstain = stated(Answer::Abstain);
     }
     proposal.opens = proposal.opens.or_else(|| Moment::parse_date(&proposal.id));
     if proposal.ballots.is_empty() && [stated_weight, stated_ballots].contains(&Some(Amount::ZERO)) {
         proposal.stated_yes.get_or_insert(Amount::ZERO);
     }
-    if proposal.is_decided() {
-        proposal.discrepancies = discrepancies(&proposal, stated_weight, stated_ballots);
+    if proposal.is_decided() && proposal.unsupported.is_none() {
+        compare_totals(&mut proposal, StatedTotals { abstain: stated_abstain, weight: stated_weight, ballots: stated_ballots });
     }
     proposal
-}
-
-/// Compares the ballots with each stated total. No readable ballots are no zero turnout, unless a total or a failure says so.
-fn discrepancies(proposal: &Proposal, stated_weight: Option<Amount>, stated_ballots: Option<Amount>) -> Vec<Discrepancy> {
-    let totals = [
-        ("yes", proposal.stated_yes.filter(|_| !proposal.is_poll), proposal.weight_of(Answer::Yes)),
-        ("no", proposal.stated_no.filter(|_| !proposal.is_poll), proposal.weight_of(Answer::No)),
-        ("weight", stated_weight, proposal.ballots.iter().map(Ballot::votes).sum()),
-        ("ballots", stated_ballots, Amount(proposal.ballots.len() as u128 * Amount::ONE.0)),
-    ];
-    let mut differing =
-        Vec::from_iter(totals.into_iter().filter(|(_, stated, found)| stated.is_some_and(|stated| !adds_up(stated, *found))));
-    let is_unread = proposal.ballots.iter().all(|ballot| ballot.choice == Choice::Unknown);
-    let may_have_none =
-        proposal.ballots.is_empty() && (proposal.stated_yes.is_some() || proposal.outcome == Some(Outcome::Failed));
-    if differing.is_empty() && is_unread && !may_have_none {
-        differing.push(("ballots", None, Amount::ZERO));
-    }
-    let discrepancy = |(total, stated, found): (&str, _, _)| Discrepancy {
-        proposal: proposal.id.clone(),
-        total: total.to_owned(),
-        stated,
-        found,
-    };
-    differing.into_iter().map(discrepancy).collect()
-}
-
-/// Returns whether a sum agrees with a stated total, to a billionth: sources add their weights as floats.
-fn adds_up(stated: Amount, found: Amount) -> bool {
-    stated.0.abs_diff(found.0) <= stated.0.max(found.0) / 1_000_000_000
 }
 
 /// Refuses a record in which some ballots have a weight and others have none.

@@ -67,6 +67,11 @@ pub fn read(
 }
 
 fn read_text(text: &str, proposal: &mut Proposal, answers: Option<&[Answer]>, mapping: &Mapping) -> Option<Reading> {
+    if mapping.is_stored && text == Choice::Invalid.to_string() {
+        return Some(Reading::Cast(Choice::Invalid));
+    } else if let Some(choice) = (mapping.is_stored && proposal.is_poll).then(|| Choice::parse_options(text)).flatten() {
+        return Some(Reading::Cast(choice));
+    }
     let (words, known) = (&mapping.words, mapping.words.known(text));
     if let Some(meaning @ (Meaning::Absent | Meaning::NotAMember)) = known {
         return Some(meaning.into());

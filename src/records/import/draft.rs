@@ -69,6 +69,9 @@ pub struct ProposalDraft {
     pub has_roll: bool,
     /// Whether its amounts were read with [`PROVISIONAL_DECIMALS`].
     pub has_raw_amounts: bool,
+    /// Whether a record's manifest says that it is no poll.
+    pub is_decision: bool,
+    pub stated_abstain: Option<Amount>,
     pub stated_weight: Option<Amount>,
     pub stated_ballots: Option<Amount>,
 }
@@ -119,6 +122,10 @@ impl Draft {
         });
         self.proposals[position].has_raw_amounts |= self.is_reading_raw_amounts;
         &mut self.proposals[position]
+    }
+
+    pub fn existing(&mut self, id: &str) -> Option<&mut ProposalDraft> {
+        self.proposal_positions.get(&identity(&normalised(id))).map(|position| &mut self.proposals[*position])
     }
 
     /// Returns a proposal like [`Draft::proposal`], and notes that a table of proposals has it.

@@ -27,6 +27,9 @@ pub struct Mapping {
     pub outcomes: OutcomeWords,
     /// The rule in force.
     pub rule: Option<Keys>,
+    /// Whether the tables are a record's own, so that what they say is taken as it stands.
+    #[serde(skip)]
+    pub is_stored: bool,
 }
 
 /// With `proposal`, `voter` and `choice` a table is long. Without `choice` it is wide: each row is a `voter` or a `proposal`, and the

@@ -5,6 +5,7 @@
 //! ```
 
 mod assemble;
+mod checks;
 mod choices;
 mod draft;
 mod formats;
@@ -14,15 +15,16 @@ mod summary;
 mod words;
 
 pub(crate) use summary::Dropped;
-pub use summary::ImportSummary;
+pub use summary::{DifferingResult, ImportSummary};
 
 use crate::record::Record;
 use crate::rule::{Counts, Rules};
+use crate::store::{self, StoredPoll};
 use crate::table::{Content, Notation, Table, plain_name};
 use crate::{invalid, settings};
 use draft::Draft;
 use folkmoot_model::input::{Limit, decode};
-use folkmoot_model::scenario::{Problem, Problems, nearest_or_all};
+use folkmoot_model::scenario::{Problem, Problems, Severity, nearest_or_all};
 use mapping::{BallotColumns, HolderColumns, Mapping, ProposalColumns};
 use std::path::{Path, PathBuf};
 
@@ -49,6 +51,12 @@ pub struct Imported {
 /// When a file is missing, cut off or of no known format, when a cell cannot be read, and when there are no ballots. A file of no known
 /// format that is only found in a folder is skipped with a note.
 pub fn import(paths: &[PathBuf], mapping: Option<&Path>) -> Result<Imported, Problems> {
+    if let ([folder], None) = (paths, mapping)
+        && folder.join(Record::MANIFEST).exists()
+        && Record::is_in(folder)
+    {
+        return store::read(folder).map(checked);
+    }
     let load =
         |path: &Path| Mapping::parse(&path.display().to_string(), &settings::read_text(path, "check the path of the mapping")?);
     let mapping = mapping.map(load).transpose()?.unwrap_or_default();
@@ -64,6 +72,41 @@ pub fn import(paths: &[PathBuf], mapping: Option<&Path>) -> Result<Imported, Pro
         }
     }
     finish(paths.first().map_or_else(String::new, |path| path.display().to_string()), draft, &mapping, n_files, skipped)
+        .map(checked)
+}
+
+/// Reads the tables of a record. `polls`: those of its manifest, if it has one.
+pub(crate) fn import_stored(tables: &[PathBuf], polls: Option<Vec<StoredPoll>>) -> Result<Imported, Problems> {
+    let (mapping, mut draft) = (Mapping { is_stored: true, ..Mapping::default() }, Draft::default());
+    for file in tables {
+        let bytes = Limit::RECORD.read(file).map_err(|error| settings::cannot_read(file, &error, "check the path"))?;
+        read_file(&file.display().to_string(), bytes, &mapping, &mut draft)?.map_or(Ok(()), Err)?;
+    }
+    draft.proposals.iter_mut().for_each(|listed| listed.is_decision = polls.is_some());
+    for poll in polls.into_iter().flatten() {
+        match draft.existing(&poll.proposal) {
+            Some(listed) => poll.describe(&mut listed.proposal),
+            None => {
+                let message = format!("the tables lack the poll `{}`", poll.proposal);
+                draft.warn(Record::MANIFEST, &message, "if you have renamed or removed it, do so in the manifest too");
+            }
+        }
+    }
+    finish(tables[0].display().to_string(), draft, &mapping, tables.len(), Vec::new())
+}
+
+/// Compares the stated outcomes and winners with the count, and warns of all that differs or is left out.
+fn checked(mut imported: Imported) -> Imported {
+    let Imported { record, summary, notes } = &mut imported;
+    match checks::compare_results(record) {
+        Ok(differing) => summary.differing_results = differing,
+        Err(Problems(problems)) => notes.extend(problems.into_iter().map(|problem| {
+            Problem { message: format!("cannot check the stated outcomes: {}", problem.message), ..problem }.warning()
+        })),
+    }
+    notes.extend(summary.warnings_about(record));
+    summary.warnings = notes.iter().filter(|note| note.severity == Severity::Warning).count();
+    imported
 }
 
 /// Reads exports that are in memory, each with its file name. One whose name ends in `.toml` is the mapping.
@@ -85,7 +128,7 @@ pub fn import_contents(files: Vec<(String, Vec<u8>)>) -> Result<Imported, Proble
     for (name, bytes) in exports {
         read_file(&name, bytes, &mapping, &mut draft)?.map_or(Ok(()), Err)?;
     }
-    finish("the files".to_owned(), draft, &mapping, n_files, Vec::new())
+    finish("the files".to_owned(), draft, &mapping, n_files, Vec::new()).map(checked)
 }
 
 /// Makes the record once all files are read. `skipped`: why some files of a folder were not.
@@ -164,8 +207,9 @@ fn read_file(file: &str, bytes: Vec<u8>, mapping: &Mapping, draft: &mut Draft) -
         true => 10,
         false => usize::from(cell.len() < 20 && formats::HEADINGS.contains(&plain_name(cell).as_str())),
     };
+    let decimal_mark = if mapping.is_stored { store::decimal_mark(&bytes) } else { mapping.decimal_mark };
     let content = Content::decode(bytes, file, &score, &mut draft.notes)?;
-    let notation = Notation { decimal_mark: mapping.decimal_mark, time_format: mapping.time_format.as_deref() };
+    let notation = Notation { decimal_mark, time_format: mapping.time_format.as_deref() };
     let tables = content.tables(file, &score, notation)?;
     if mapping.ballots.is_none() && formats::read_loomio_poll(&tables, draft)? {
         return Ok(None);

@@ -2,9 +2,13 @@
 
 use crate::amount::Amount;
 use crate::ballot::Choice;
-use crate::record::{Discrepancy, Record};
+use crate::record::{Discrepancy, Proposal, Record};
+use folkmoot_model::scenario::Problem;
 use serde::Serialize;
 use std::collections::BTreeMap;
+
+/// Reasons to leave proposals out that get a warning each.
+const MAX_REASONS: usize = 10;
 
 /// Why a ballot was dropped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -12,6 +16,19 @@ pub(crate) enum Dropped {
     WithoutProposal,
     Repeated,
     Replaced,
+}
+
+/// A result that the source states, and that its ballots do not give under the rule in force.
+#[derive(Clone, Debug, Serialize)]
+pub struct DifferingResult {
+    /// The proposal's id.
+    pub proposal: String,
+    /// `outcome`, or the `winner` of a poll.
+    pub result: &'static str,
+    /// What the source states: `passed`, `failed`, or labels of options between `|`.
+    pub stated: String,
+    /// What the ballots give.
+    pub found: String,
 }
 
 /// The result of `folkmoot import`.
@@ -65,6 +82,14 @@ pub struct ImportSummary {
     pub rule: String,
     /// Whether no mapping gave that rule.
     pub is_rule_assumed: bool,
+    /// Proposals that are left out, and are not among the decided, because their source counts them in a way that Folkmoot cannot.
+    pub unsupported: usize,
+    /// Ballots in the record that their source counts for no option.
+    pub invalid: usize,
+    /// Each stated outcome or winner of a complete proposal that the ballots do not give.
+    pub differing_results: Vec<DifferingResult>,
+    /// The number of warnings: about what was not understood, or does not agree with the source.
+    pub warnings: usize,
     /// The number of dropped ballots, by proposal and reason.
     #[serde(skip)]
     pub(crate) dropped: BTreeMap<(String, Dropped), usize>,
@@ -80,6 +105,23 @@ impl ImportSummary {
         } += n_ballots;
     }
 
+    /// Returns a warning for each reason to leave proposals out, and one if any stated result differs.
+    pub(crate) fn warnings_about(&self, record: &Record) -> Vec<Problem> {
+        let mut reasons = BTreeMap::<&str, Vec<&str>>::new();
+        for proposal in record.proposals.iter().filter(|proposal| proposal.is_decided()) {
+            proposal.unsupported.iter().for_each(|reason| reasons.entry(reason).or_default().push(&proposal.id));
+        }
+        let left_out =
+            reasons.into_iter().take(MAX_REASONS).map(|(reason, ids)| format!("leaving out {}: {reason}", named(&ids)));
+        let totals = self.discrepancies.iter().filter(|total| total.stated.is_some()).map(|total| total.proposal.as_str());
+        let mut differing = Vec::from_iter(totals.chain(self.differing_results.iter().map(|result| result.proposal.as_str())));
+        differing.dedup();
+        let differing =
+            (!differing.is_empty()).then(|| format!("the count differs from the stated result of {}", named(&differing)));
+        let warning = |message| Problem::of_file(&record.name, message).hint("the record's problems.csv lists each").warning();
+        left_out.chain(differing).map(warning).collect()
+    }
+
     /// Adds the counts that follow from the finished record.
     pub(crate) fn describe(&mut self, record: &Record) {
         let (decided, left_out) = record.decided(true);
@@ -92,6 +134,7 @@ impl ImportSummary {
         self.ballots_read = self.ballots + self.without_proposal + self.repeated + self.replaced;
         self.zero_weight = ballots().filter(|ballot| ballot.weight == Some(Amount::ZERO)).count();
         self.without_choice = ballots().filter(|ballot| ballot.choice == Choice::Unknown).count();
+        (self.unsupported, self.invalid) = (left_out.unsupported, record.proposals.iter().map(Proposal::n_invalid).sum());
         let incomplete = || decided.iter().filter(|proposal| !proposal.is_complete());
         self.incomplete = incomplete().count();
         self.ballots_missing = incomplete().filter(|proposal| proposal.ballots.is_empty()).count();
@@ -103,4 +146,11 @@ impl ImportSummary {
         self.weight_missing = (stated > Amount::ZERO).then(|| missing.votes() / stated.votes());
         self.rule = record.rules.describe(record.is_weighted());
     }
+}
+
+/// Names the first proposals, and counts the others.
+fn named(ids: &[&str]) -> String {
+    let (first, others) = ids.split_at(ids.len().min(3));
+    let more = if others.is_empty() { String::new() } else { format!(" and {} more", others.len()) };
+    format!("`{}`{more}", first.join("`, `"))
 }

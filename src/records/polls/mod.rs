@@ -1,0 +1,135 @@
+//! Counts a proposal that chooses among options.
+
+mod budget;
+mod scores;
+
+use crate::amount::Amount;
+use crate::ballot::Choice;
+use crate::record::{Method, PollTerms, Proposal};
+use crate::rule::{Keys, Ranked};
+use scores::Ballots;
+use std::cmp::Reverse;
+
+/// The result of a poll. Options are numbered from 1.
+#[derive(Clone)]
+pub struct PollResult {
+    /// The highest first.
+    pub scores: Vec<(u32, Amount)>,
+    /// Those that are elected or funded; or those that share the highest score, if that is above zero.
+    pub winners: Vec<u32>,
+}
+
+impl PollResult {
+    /// Returns whether these are the winners that a source states. It may have broken a tie for the last place in its own way.
+    pub fn agrees_with(&self, stated: &[u32], terms: &PollTerms) -> bool {
+        let n_certain = if terms.budget.is_some() { self.winners.len() } else { terms.seats.unwrap_or(1) as usize };
+        stated.len() >= n_certain.min(self.winners.len()) && stated.iter().all(|option| self.winners.contains(option))
+    }
+}
+
+impl Method {
+    /// Returns whether a poll has what this method counts.
+    pub fn fits(self, proposal: &Proposal) -> bool {
+        match self {
+            Method::Sum => true,
+            Method::Quadratic => proposal.ballots.iter().any(|ballot| matches!(ballot.choice, Choice::Split(_))),
+            Method::RunOff | Method::Copeland | Method::CopelandWithTies | Method::Borda | Method::Stv => is_ranked(proposal),
+            Method::Greedy | Method::EqualShares => proposal.poll.budget.is_some(),
+        }
+    }
+
+    /// Returns the polls that it fits, and what it does with them.
+    pub fn description(self) -> (&'static str, &'static str) {
+        match self {
+            Method::Sum => ("polls", "add up their votes, with a ranking's for its first preference"),
+            Method::Quadratic => ("polls with split ballots", "add the square roots of the shares"),
+            Method::RunOff => ("ranked polls", "are counted by instant run-off"),
+            Method::Copeland => ("ranked polls", "are counted by Copeland's method, with ties broken by mean support"),
+            Method::CopelandWithTies => ("ranked polls", "are counted by Copeland's method, without a tie-break"),
+            Method::Borda => ("ranked polls", "are decided by the Borda count"),
+            Method::Stv => ("ranked polls", "are counted by the Scottish single transferable vote"),
+            Method::Greedy => ("polls with a budget", "fund the options with the most votes, skipping those that no longer fit"),
+            Method::EqualShares => ("polls with a budget", "are decided by the method of equal shares"),
+        }
+    }
+}
+
+fn is_ranked(proposal: &Proposal) -> bool {
+    let is_counted_by_rank = matches!(
+        proposal.poll.method,
+        Some(Method::RunOff | Method::Copeland | Method::CopelandWithTies | Method::Borda | Method::Stv)
+    );
+    is_counted_by_rank || proposal.ballots.iter().any(|ballot| matches!(ballot.choice, Choice::Ranked(_)))
+}
+
+/// Returns the method by which the source counts a poll. Where it states none, Snapshot's names of kinds and the ballots decide.
+pub fn own_method(proposal: &Proposal) -> Method {
+    proposal.poll.method.unwrap_or_else(|| match proposal.kind.as_str() {
+        _ if proposal.poll.budget.is_some() => Method::Greedy,
+        "quadratic" if Method::Quadratic.fits(proposal) => Method::Quadratic,
+        "copeland" if is_ranked(proposal) => Method::Copeland,
+        _ if is_ranked(proposal) && proposal.poll.seats.is_some_and(|seats| seats > 1) => Method::Stv,
+        _ if is_ranked(proposal) => Method::RunOff,
+        _ => Method::Sum,
+    })
+}
+
+/// Returns a poll's terms with what a rule changes in them.
+pub fn terms_under(proposal: &Proposal, rule: &Keys) -> PollTerms {
+    let for_rankings = rule.ranked.filter(|_| is_ranked(proposal)).map(|ranked| match ranked {
+        Ranked::RunOff => Method::RunOff,
+        Ranked::FirstPreference => Method::Sum,
+    });
+    PollTerms {
+        method: rule.method.filter(|method| method.fits(proposal)).or(for_rankings).or(proposal.poll.method),
+        seats: rule.seats.map(u32::from).or(proposal.poll.seats),
+        budget: proposal.poll.budget.map(|own| rule.budget.map_or(own, Amount::from)),
+        costs: proposal.poll.costs.clone(),
+    }
+}
+
+impl PollTerms {
+    /// Returns whether several options can win without a tie.
+    pub fn has_several_winners(&self) -> bool {
+        self.budget.is_some() || self.seats.is_some_and(|seats| seats > 1)
+    }
+}
+
+/// Counts a poll, with each weight as `adjust` makes it.
+///
+/// # Errors
+/// Says why the terms cannot be applied.
+pub fn count(proposal: &Proposal, terms: &PollTerms, adjust: &dyn Fn(Amount) -> Amount) -> Result<PollResult, String> {
+    let (method, seats) = (terms.method.unwrap_or_else(|| own_method(proposal)), terms.seats.unwrap_or(1).max(1) as usize);
+    let ballots = Ballots::new(proposal, method, adjust);
+    let mut elected = None;
+    let totals = match method {
+        Method::RunOff | Method::Stv if terms.budget.is_some() => return Err("an election cannot share out a budget".to_owned()),
+        Method::RunOff if seats > 1 => return Err(format!("a run-off fills one seat, not {seats}")),
+        Method::RunOff => ballots.run_off(),
+        Method::Quadratic => ballots.quadratic(),
+        Method::Copeland | Method::CopelandWithTies => ballots.copeland(method == Method::Copeland),
+        Method::Borda => ballots.borda(),
+        Method::Greedy | Method::EqualShares if is_ranked(proposal) => ballots.borda(),
+        Method::Sum | Method::Greedy | Method::EqualShares => ballots.sum(),
+        Method::Stv => {
+            let (totals, winners) = ballots.stv(seats);
+            elected = Some(winners);
+            totals
+        }
+    };
+    let mut scores = Vec::from_iter(ballots.options.iter().copied().zip(totals));
+    scores.sort_by_key(|(_, score)| Reverse(*score));
+    let winners = match (elected, terms.budget) {
+        (Some(elected), _) => elected,
+        (None, Some(_)) => budget::funded(&ballots, &scores, terms, method)?,
+        (None, None) => best(&scores, seats),
+    };
+    Ok(PollResult { scores, winners })
+}
+
+/// Returns the options with the highest scores above zero: as many as there are seats, and those that tie with the last.
+fn best(scores: &[(u32, Amount)], seats: usize) -> Vec<u32> {
+    let least = scores.get(seats - 1).map_or(Amount::ZERO, |(_, score)| *score);
+    scores.iter().take_while(|(_, score)| *score >= least && *score > Amount::ZERO).map(|(option, _)| *option).collect()
+}

@@ -1,0 +1,114 @@
+//! Opens the folder of a record, which may have been edited by hand.
+
+use super::manifest::{self, Manifest};
+use super::{BALLOTS, HOLDERS, LEFT_OUT, PROBLEMS, PROPOSALS, RULE};
+use crate::import::{Imported, import_stored};
+use crate::record::{Discrepancy, Proposal, Record};
+use crate::rule::Rules;
+use crate::table::{Content, Notation};
+use crate::{invalid, settings};
+use folkmoot_model::input::Limit;
+use folkmoot_model::scenario::{Problem, Problems};
+use std::collections::BTreeMap;
+use std::path::Path;
+
+impl Record {
+    /// Returns whether a folder holds a record.
+    pub fn is_in(folder: &Path) -> bool {
+        [PROPOSALS, BALLOTS].iter().all(|name| folder.join(name).is_file())
+    }
+
+    /// Opens the folder that `folkmoot import` wrote, and returns warnings and notes too. Without a `rule.toml`, the rule in force is
+    /// assumed as on import.
+    ///
+    /// # Errors
+    /// When the folder holds no record or one of a later format, or one of its files cannot be read.
+    pub fn open(folder: &Path) -> Result<(Record, Vec<Problem>), Problems> {
+        let Imported { record, summary, mut notes } = read(folder)?;
+        if summary.repeated + summary.replaced > 0 {
+            let message =
+                format!("dropping {} ballots of voters who have another on the proposal", summary.repeated + summary.replaced);
+            notes.push(Problem::of_file(&record.name, message).hint("each voter's last ballot counts").warning());
+        }
+        if summary.without_choice > 0 {
+            let message = format!("not counting the ballots whose choice is encrypted or empty: {}", summary.without_choice);
+            notes
+                .push(Problem::of_file(&record.name, message).hint("export shielded votes again after they are revealed").note());
+        }
+        Ok((record, notes))
+    }
+}
+
+/// Reads all files of a record.
+pub fn read(folder: &Path) -> Result<Imported, Problems> {
+    let name = folder.display().to_string();
+    if !Record::is_in(folder) {
+        let found = if folder.is_dir() {
+            "a folder without them"
+        } else if folder.exists() {
+            "a file"
+        } else {
+            "nothing of this name"
+        };
+        let hint = "`folkmoot import FILES --out DIR` makes a record from exports";
+        return Err(invalid(&name, "a folder with `proposals.csv` and `ballots.csv`", found, hint));
+    }
+    let manifest = Manifest::read(folder)?;
+    let mut notes = manifest.as_ref().map_or_else(Vec::new, |manifest| compare_files(folder, &manifest.files));
+    let tables = Vec::from_iter([PROPOSALS, BALLOTS, HOLDERS].iter().map(|name| folder.join(name)).filter(|path| path.exists()));
+    let mut imported = import_stored(&tables, manifest.map(|manifest| manifest.polls))?;
+    if folder.join(RULE).exists() {
+        imported.record.rules = Rules::load(&folder.join(RULE), None)?;
+    }
+    if folder.join(PROBLEMS).exists() {
+        read_problems(&folder.join(PROBLEMS), &mut imported.record.proposals)?;
+    }
+    imported.record.name = name;
+    imported.summary.describe(&imported.record);
+    imported.notes.append(&mut notes);
+    Ok(imported)
+}
+
+/// Says which files are not as the manifest lists them.
+fn compare_files(folder: &Path, listed: &[String]) -> Vec<Problem> {
+    let hint = format!("if that is intended, correct `files` in {}", manifest::NAME);
+    let compare = |name: &str| {
+        let path = folder.join(name);
+        let message = match (listed.iter().any(|listed| listed == name), path.exists()) {
+            (true, false) => "going on without this file, which the record was imported with",
+            (false, true) => "reading this file, which the record was not imported with",
+            _ => return None,
+        };
+        Some(Problem::of_file(&path.display().to_string(), message).hint(&hint).warning())
+    };
+    Record::FILES.into_iter().filter_map(compare).collect()
+}
+
+/// Takes from `problems.csv` what no other file knows: totals without a column in `proposals.csv`, and what cannot be counted.
+fn read_problems(path: &Path, proposals: &mut [Proposal]) -> Result<(), Problems> {
+    let (file, score) = (path.display().to_string(), |cell: &str| usize::from(cell == "problem"));
+    let bytes = Limit::RECORD.read(path).map_err(|error| settings::cannot_read(path, &error, "import the record again"))?;
+    let positions: BTreeMap<String, usize> = proposals.iter().map(|it| it.id.clone()).zip(0..).collect();
+    let notation = Notation { decimal_mark: super::decimal_mark(&bytes), ..Notation::default() };
+    for table in Content::decode(bytes, &file, &score, &mut Vec::new())?.tables(&file, &score, notation)? {
+        let [id, problem, stated, found] = ["proposal", "problem", "stated", "found"].map(|name| table.column(name));
+        table.for_each(|row| {
+            let Some(proposal) = positions.get(row.text(id)).map(|at| &mut proposals[*at]) else { return Ok(()) };
+            let is_unstored = |total: &&str| ["abstain", "weight", "ballots"].contains(total) || total.starts_with("option_");
+            if let Some(total) = row.text(problem).strip_suffix("_differs").filter(is_unstored) {
+                let (stated, found) = (row.amount(stated, 0)?, row.amount(found, 0)?.unwrap_or_default());
+                proposal.discrepancies.retain(|known| known.total != total);
+                proposal.discrepancies.push(Discrepancy {
+                    proposal: proposal.id.clone(),
+                    total: total.to_owned(),
+                    stated,
+                    found,
+                });
+            } else if row.text(problem) == LEFT_OUT {
+                proposal.unsupported = Some(row.text(found).to_owned());
+            }
+            Ok(())
+        })?;
+    }
+    Ok(())
+}

@@ -1,0 +1,57 @@
+//! The folder of a record.
+
+use crate::{import, store};
+use folkmoot_records::{Imported, Record, recount};
+use std::fs;
+
+fn motion_and_survey() -> Imported {
+    import(&[
+        ("proposals.csv", "id,type,labels\nRoof,motion,Yes|No\nSurvey,survey,Yes|No\n"),
+        ("votes.csv", "motion,member,vote,shares\nRoof,Ash,Yes,1.125\nSurvey,Ash,Yes,1.125\n"),
+        (
+            "mapping.toml",
+            "decimal_mark = '.'\nballots = { proposal = 'motion', voter = 'member', choice = 'vote', weight = 'shares' }\n\
+             proposals = { proposal = 'id', options = 'labels', polls = { column = 'type', is = 'survey' } }",
+        ),
+    ])
+}
+
+#[test]
+fn a_poll_with_yes_and_no_stays_a_poll() {
+    let folder = store(&motion_and_survey());
+    let (record, notes) = Record::open(folder.path()).unwrap();
+    let report = recount(&record, None, false).unwrap();
+    assert_eq!((report.decisions.len(), report.polls.len(), notes.len()), (1, 1, 0));
+    assert_eq!(report.decisions[0].counts[0].yes.to_string(), "1.125");
+    let copy = folkmoot_records::import(&[folder.path().to_owned()], None).unwrap();
+    assert_eq!(copy.summary.polls, 1);
+}
+
+#[test]
+fn what_differs_from_the_manifest_is_named() {
+    for (name, text, warning) in [
+        ("holders.csv", Some("voter,weight\nAsh,9\n"), "not imported with"),
+        ("rule.toml", None, "going on without this file"),
+        ("manifest.toml", Some("format_version = 2\npolls = [{ proposal = 'Gone' }]"), "lack the poll `Gone`"),
+    ] {
+        let folder = store(&motion_and_survey());
+        let path = folder.path().join(name);
+        text.map_or_else(|| fs::remove_file(&path), |text| fs::write(&path, text)).unwrap();
+        let (_, notes) = Record::open(folder.path()).unwrap();
+        assert!(notes.iter().any(|note| note.message.contains(warning)), "{name}: {notes:?}");
+    }
+}
+
+#[test]
+fn a_later_format_and_a_damaged_manifest_are_refused() {
+    for (text, cause) in [
+        ("format_version = 3\nnew_key = 1", "found format 3"),
+        ("format_version = 2\npols = []", "`pols`"),
+        ("files = []", "format_version"),
+    ] {
+        let folder = store(&motion_and_survey());
+        fs::write(folder.path().join(Record::MANIFEST), text).unwrap();
+        let message = Record::open(folder.path()).unwrap_err().to_string();
+        assert!(message.contains(cause), "{message}");
+    }
+}
