@@ -33,3 +33,5 @@ mod loading;
 pub mod input;
 #[doc(hidden)]
 pub mod markdown;
+#[doc(hidden)]
+pub mod workbook;

@@ -10,6 +10,7 @@ mod choices;
 mod draft;
 mod formats;
 mod mapping;
+mod sheets;
 mod spreadsheet;
 mod summary;
 mod words;
@@ -29,7 +30,7 @@ use mapping::{BallotColumns, HolderColumns, Mapping, ProposalColumns};
 use std::path::{Path, PathBuf};
 
 /// The extensions of the files that are read from a folder.
-const EXTENSIONS: [&str; 8] = ["csv", "tsv", "json", "jsonl", "ndjson", "xlsx", "xls", "ods"];
+const EXTENSIONS: [&str; 10] = ["csv", "tsv", "json", "jsonl", "ndjson", "xlsx", "xlsm", "xlsb", "xls", "ods"];
 
 /// Levels of a folder that are searched; links may lead in a circle.
 const MAX_FOLDER_DEPTH: usize = 4;
@@ -208,14 +209,21 @@ fn read_file(file: &str, bytes: Vec<u8>, mapping: &Mapping, draft: &mut Draft) -
         false => usize::from(cell.len() < 20 && formats::HEADINGS.contains(&plain_name(cell).as_str())),
     };
     let decimal_mark = if mapping.is_stored { store::decimal_mark(&bytes) } else { mapping.decimal_mark };
-    let content = Content::decode(bytes, file, &score, &mut draft.notes)?;
     let notation = Notation { decimal_mark, time_format: mapping.time_format.as_deref() };
-    let tables = content.tables(file, &score, notation)?;
-    if mapping.ballots.is_none() && formats::read_loomio_poll(&tables, draft)? {
+    if folkmoot_model::workbook::is_workbook(&bytes) {
+        return sheets::read(file, bytes, &score, notation, mapping, draft);
+    }
+    let content = Content::decode(bytes, file, &score, &mut draft.notes)?;
+    read_tables(file, &content.tables(file, &score, notation)?, mapping, draft)
+}
+
+/// Adds the tables of a file or sheet to the draft. Returns why they are of no use, if none is known.
+fn read_tables(file: &str, tables: &[Table], mapping: &Mapping, draft: &mut Draft) -> Result<Option<Problem>, Problems> {
+    if mapping.ballots.is_none() && formats::read_loomio_poll(tables, draft)? {
         return Ok(None);
     }
     let mut is_known = false;
-    for table in &tables {
+    for table in tables {
         is_known |= read_mapped(table, mapping, draft)? || mapping.ballots.is_none() && read_unmapped(table, mapping, draft)?;
     }
     let widest = tables.iter().max_by_key(|table| table.columns.len());

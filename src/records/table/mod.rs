@@ -98,9 +98,11 @@ impl Table<'_> {
         matches!(&self.body, Body::Json(rows) if rows.is_empty())
     }
 
-    /// Returns the file's name without its folder and extension.
+    /// Returns the file's name without its folder and extension. One of several sheets keeps both names: `votes.xlsx[Roof]`.
     pub fn file_stem(&self) -> &str {
-        std::path::Path::new(self.file).file_stem().and_then(|stem| stem.to_str()).unwrap_or(self.file)
+        let path = std::path::Path::new(self.file);
+        let stem = if self.file.ends_with(']') { path.file_name() } else { path.file_stem() };
+        stem.and_then(|stem| stem.to_str()).unwrap_or(self.file)
     }
 
     /// Visits every row that is not blank.

@@ -3,9 +3,9 @@
 use super::cells::{Grid, Row, Size, Unreadable, is_blank};
 use super::errors::{Place, Source};
 use super::number_formats::Figure;
-use super::workbook;
 use crate::input::{Limit, MAX_CELL_BYTES, MAX_CELLS, TooLarge, decode};
 use crate::scenario::problem::{Problem, Problems};
+use crate::workbook;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -71,12 +71,13 @@ impl TableText {
                 notes: Vec::from_iter(notes),
             });
         }
-        let sheets = workbook::sheets(&bytes).map_err(|found| unreadable("a workbook", found))?;
+        let sheets = workbook::read(&bytes, shown)?.sheets;
         let n_sheets = sheets.len();
-        let (name, text) = sheets.into_iter().rev().max_by_key(|(_, text)| best_score(text, b',', score)).unwrap_or_default();
-        let message = format!("reading the sheet `{name}`, one of {n_sheets}");
+        let sheet = sheets.into_iter().rev().max_by_key(|sheet| best_score(&sheet.text, b',', score)).unwrap_or_default();
+        let message = format!("reading the sheet `{}`, one of {n_sheets}", sheet.name);
         let notes = (n_sheets > 1).then(|| note(message, "to read another, move it to the front or save it alone"));
-        Ok(TableText { text, separator: b',', is_workbook: true, notes: Vec::from_iter(notes) })
+        let notes = notes.into_iter().chain(sheet.stray_note(shown)).collect();
+        Ok(TableText { text: sheet.text, separator: b',', is_workbook: true, notes })
     }
 }
 

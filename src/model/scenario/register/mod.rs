@@ -17,8 +17,8 @@ mod names;
 mod number_formats;
 mod numbers;
 mod total_rows;
-mod workbook;
 
+pub(crate) use cells::is_blank;
 pub use design_points::PointTable;
 pub use errors::{Place, and_alike};
 pub use headers::Chosen;

@@ -3,6 +3,8 @@
 mod polls;
 mod stated_results;
 mod store;
+mod workbook_files;
+mod workbooks;
 
 use folkmoot_records::{Imported, Record, import_contents, recount};
 

@@ -1,0 +1,145 @@
+//! Turns the sheets of an `.xlsx`, `.ods`, `.xls` or `.xlsb` file into CSV text, in which a line is the row of the same number.
+//!
+//! ```text
+//!   file -> parts (package) -> cells (xlsx, ods, xls, xlsb) -> their text (values) -> a table without stray cells (sheets)
+//! ```
+//!
+//! A few bytes of a workbook can stand for gigabytes: by compression, by counts of repeats, and by references to a shared text. So
+//! every reader hands its cells to `sheets`, which counts before it stores. Libraries expand a sheet first.
+
+mod binary;
+mod ods;
+mod package;
+mod sheets;
+mod values;
+mod xls;
+mod xlsb;
+mod xlsx;
+
+use crate::input::MAX_CELL_BYTES;
+use crate::scenario::Problem;
+use package::Package;
+use sheets::Sheets;
+
+const MAX_FILE_BYTES: usize = 32_000_000;
+
+/// Bytes of all parts, unpacked.
+const MAX_UNPACKED_BYTES: u64 = 200_000_000;
+
+/// Bytes of the text of all sheets.
+const MAX_TEXT_BYTES: usize = 64_000_000;
+
+/// Cells of all sheets: the rows that are not blank, times the columns.
+const MAX_WORKBOOK_CELLS: usize = 5_000_000;
+
+const MAX_COLUMNS: usize = 16_384;
+const MAX_SHEETS: usize = 1_000;
+
+const ZIP_SIGNATURE: &[u8] = b"PK\x03\x04";
+const XLS_SIGNATURE: &[u8] = &[0xD0, 0xCF, 0x11, 0xE0];
+
+/// The place of a cell, counted from 0.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+struct Position {
+    row: u32,
+    column: u32,
+}
+
+impl std::fmt::Display for Position {
+    /// Writes it as a spreadsheet does: `AB12`.
+    fn fmt(&self, out: &mut std::fmt::Formatter) -> std::fmt::Result {
+        let quotients = std::iter::successors(Some(self.column), |column| (column / 26).checked_sub(1));
+        let letters: Vec<char> = quotients.map(|column| char::from(b'A' + (column % 26) as u8)).collect();
+        write!(out, "{}{}", String::from_iter(letters.iter().rev()), u64::from(self.row) + 1)
+    }
+}
+
+/// A visible sheet that is not empty.
+#[derive(Default)]
+pub struct Sheet {
+    pub name: String,
+    pub text: String,
+    /// Cells far outside the table, which the text lacks.
+    strays: Vec<Position>,
+}
+
+impl Sheet {
+    /// Returns the note on its stray cells, if it has any. `shown` is the file as messages call it.
+    pub fn stray_note(&self, shown: &str) -> Option<Problem> {
+        let places: Vec<String> = self.strays.iter().map(Position::to_string).collect();
+        let cells = if places.len() == 1 { "cell" } else { "cells" };
+        let message = format!("skipping the {cells} {} of the sheet `{}`, far outside the table", places.join(", "), self.name);
+        let hint = "clear a stray cell, or move it to the table if it belongs there";
+        (!places.is_empty()).then(|| Problem::of_file(shown, message).hint(hint).note())
+    }
+}
+
+#[derive(Default)]
+pub struct Workbook {
+    pub sheets: Vec<Sheet>,
+    /// The names of its hidden sheets, which are not read.
+    pub hidden: Vec<String>,
+}
+
+/// Why a workbook is not read.
+#[derive(Debug)]
+enum Refusal {
+    Damaged,
+    File(usize),
+    Unpacked,
+    Text,
+    Cells,
+    Columns,
+    Sheets,
+    LongCell { sheet: String, position: Position },
+}
+
+impl Refusal {
+    fn problem(self, shown: &str) -> Problem {
+        let problem = |expected: &str, found: &str| Problem::of_file(shown, format!("expected {expected}, found {found}"));
+        let (limit, found) = match self {
+            Refusal::Damaged => {
+                return problem("a workbook", "a file that is damaged, protected by a password or of another format")
+                    .hint("save it from the spreadsheet as `.xlsx`, `.ods` or `CSV UTF-8`");
+            }
+            Refusal::LongCell { sheet, position } => {
+                let found = format!("a longer one at {position} of the sheet `{sheet}`");
+                return problem(&format!("a cell of at most {MAX_CELL_BYTES} bytes"), &found).hint("shorten it");
+            }
+            Refusal::File(size) => (format!("{} MB", MAX_FILE_BYTES / 1_000_000), format!("{size} bytes")),
+            Refusal::Unpacked => (format!("{} MB unpacked", MAX_UNPACKED_BYTES / 1_000_000), "more".to_owned()),
+            Refusal::Text => (format!("{} MB of text", MAX_TEXT_BYTES / 1_000_000), "more".to_owned()),
+            Refusal::Cells => (format!("{MAX_WORKBOOK_CELLS} cells"), "more".to_owned()),
+            Refusal::Columns => (format!("{MAX_COLUMNS} columns"), "more".to_owned()),
+            Refusal::Sheets => (format!("{MAX_SHEETS} sheets"), "more".to_owned()),
+        };
+        problem(&format!("a workbook of at most {limit}"), &found)
+            .hint("remove the sheets, rows and pictures that are not needed, or save the table as `CSV UTF-8`")
+    }
+}
+
+/// Returns whether the bytes begin like a ZIP archive or an old Excel file.
+pub fn is_workbook(bytes: &[u8]) -> bool {
+    bytes.starts_with(ZIP_SIGNATURE) || bytes.starts_with(XLS_SIGNATURE)
+}
+
+/// Reads a workbook, which messages call `shown`.
+pub fn read(bytes: &[u8], shown: &str) -> Result<Workbook, Problem> {
+    read_sheets(bytes).map_err(|refusal| refusal.problem(shown))
+}
+
+fn read_sheets(bytes: &[u8]) -> Result<Workbook, Refusal> {
+    let mut sheets = Sheets::default();
+    if bytes.len() > MAX_FILE_BYTES {
+        return Err(Refusal::File(bytes.len()));
+    } else if bytes.starts_with(XLS_SIGNATURE) {
+        xls::read(bytes, &mut sheets)?;
+        return Ok(sheets.workbook);
+    }
+    let mut package = Package::open(bytes)?;
+    match package.find("content.xml") {
+        Some(content) => ods::read(&mut package, content, &mut sheets)?,
+        None => xlsx::read(&mut package, &mut sheets)?,
+    }
+    Ok(sheets.workbook)
+}

@@ -1,0 +1,187 @@
+//! A table gives the same record in every format, and a workbook is refused before it expands beyond a limit.
+
+use crate::workbook_files::{Value, cells, in_every_format, ods_cell, ods_of_rows, ods_row, xlsx_of_rows, zip};
+use crate::{import, rows};
+use folkmoot_model::workbook;
+use folkmoot_records::{Imported, import_contents};
+
+const VOTES: &str = "proposal,voter,choice,weight\nRoof,Zoë,yes,1.125\nRoof,Bo,no,2.5";
+
+fn import_bytes(name: &str, bytes: Vec<u8>) -> Imported {
+    import_contents(vec![(name.to_owned(), bytes)]).unwrap_or_else(|problems| panic!("{name}: {problems}"))
+}
+
+fn has_note(imported: &Imported, text: &str) -> bool {
+    imported.notes.iter().any(|note| note.message.contains(text))
+}
+
+/// Returns the text of the first sheet, or the message of the refusal.
+fn text(bytes: &[u8]) -> String {
+    workbook::read(bytes, "book").map_or_else(|problem| problem.message, |mut book| book.sheets.remove(0).text)
+}
+
+#[test]
+fn the_later_ballot_of_a_day_counts_in_every_format() {
+    let mut table = cells("proposal,voter,choice,time\nRoof,Ash,no\nRoof,Ash,yes");
+    table.insert(7, (1, 3, Value::Date(46_082.749_999_9, "2026-03-01T17:59:59.991")));
+    table.push((2, 3, Value::Date(46_082.375, "2026-03-01T09:00:00")));
+    let csv = "proposal,voter,choice,time\nRoof,Ash,no,2026-03-01 18:00\nRoof,Ash,yes,2026-03-01 09:00\n";
+    let expected = rows(&import(&[("votes.csv", csv)]), "ballots.csv");
+    assert!(expected[0].contains("no") && expected[0].contains("T18:00:00Z"), "{expected:?}");
+    for (name, bytes) in in_every_format(&[("Votes", table)]) {
+        assert_eq!(rows(&import_bytes(name, bytes), "ballots.csv"), expected, "{name}");
+    }
+}
+
+#[test]
+fn a_value_has_the_same_text_in_every_format() {
+    for (value, expected) in [
+        (Value::Date(46_082.0, "2026-03-01"), "2026-03-01"),
+        (Value::Date(46_082.999_999_9, "2026-03-01T23:59:59.991"), "2026-03-02"),
+        (Value::Date(0.395_833_333, "1899-12-30T09:30:00"), "09:30:00"),
+        (Value::Date(59.5, "1900-02-28T12:00:00"), "1900-02-28 12:00:00"),
+        (Value::Duration(1.5, "PT36H00M00S"), "36:00:00"),
+        (Value::Duration(-1.25, "-P1DT6H"), "-30:00:00"),
+        (Value::Number(0.1 + 0.2), "0.3"),
+        (Value::Number(1e18), "1000000000000000000"),
+        (Value::Text("a, \"b\"\nc".to_owned()), "\"a, \"\"b\"\" c\""),
+    ] {
+        for (name, bytes) in in_every_format(&[("Sheet", vec![(0, 0, value.clone())])]) {
+            assert_eq!(text(&bytes), expected, "{name}");
+        }
+    }
+}
+
+#[test]
+fn the_format_of_a_cell_says_whether_its_number_is_a_date() {
+    for (format, expected) in [
+        ("[$-409]d/m/yy h:mm", "2026-03-01 12:00:00"),
+        ("hh:mm", "2026-03-01 12:00:00"),
+        ("[hh]:mm", "1105980:00:00"),
+        ("0.0 \"days\"", "46082.5"),
+        ("[Red]0.0\\m;d", "46082.5"),
+        ("#,##0.00 [$DM-407]", "46082.5"),
+        ("General", "46082.5"),
+    ] {
+        let bytes = xlsx_of_rows(&[("Sheet", r#"<row><c s="3"><v>46082.5</v></c></row>"#.to_owned())], "", format);
+        assert_eq!(text(&bytes), expected, "{format}");
+    }
+}
+
+#[test]
+fn a_cell_is_read_without_its_markup() {
+    let row = r#"<row><c t="s"><v>0</v></c><c><f>SUM(A1)</f><v/></c><c t="str"><f>A1</f><v/></c><c t="b"><v>1</v></c>
+        <c><v>1.23456789012345E+17</v></c><c><v>123456789012345678</v></c></row>"#;
+    let shared = "<si><r><t>A &amp; </t></r> <r><t>B_x000D_C_x</t></r><rPh><t>hint</t></rPh></si>";
+    let bytes = xlsx_of_rows(&[("Sheet", row.to_owned())], shared, "");
+    assert_eq!(text(&bytes), "\"A & B C_x\",=SUM(A1),,true,1.23456789012345E+17,123456789012345678");
+    let noted =
+        r#"<office:annotation><text:p>note</text:p></office:annotation>A<text:s text:c="2"/><text:span>&#66;</text:span>"#;
+    let row = ods_cell(noted, 2) + r#"<table:covered-table-cell/><table:table-cell table:formula="of:=SUM([.A1])"/>"#;
+    assert_eq!(text(&ods_of_rows(&[("Sheet", ods_row(&row, 2))])), ["A  B,A  B,,=SUM([.A1])"; 2].join("\n"));
+}
+
+#[test]
+fn a_stray_cell_is_skipped_with_a_note() {
+    let expected = rows(&import(&[("votes.csv", VOTES)]), "ballots.csv");
+    assert!(expected.iter().any(|row| row.contains(",1.125")), "{expected:?}");
+    for (strays, places) in [
+        (&[(65_535, 255)][..], "cell IV65536"),
+        (&[(23, 0)], "cell A24"),
+        (&[(0, 14)], "cell O1"),
+        (&[(1, 90), (900, 1), (900, 200), (5000, 90)], "cells CM2, B901, GS901, CM5001"),
+    ] {
+        let mut table = cells(VOTES);
+        table.extend(strays.iter().map(|(row, column)| (*row, *column, Value::Text("x".to_owned()))));
+        table.sort_by_key(|(row, column, _)| (*row, *column));
+        for (name, bytes) in in_every_format(&[("Votes", table)]) {
+            let imported = import_bytes(name, bytes);
+            assert_eq!(rows(&imported, "ballots.csv"), expected, "{name}");
+            assert!(has_note(&imported, &format!("skipping the {places} of the sheet `Votes`")), "{name}: {:?}", imported.notes);
+        }
+    }
+}
+
+#[test]
+fn what_may_belong_to_the_table_is_no_stray_cell() {
+    let (gap, far) = ("\n".repeat(100), ",".repeat(100));
+    for table in [
+        format!("{VOTES}{}x", "\n".repeat(20)),
+        format!("{VOTES}{gap}Roof,Cy,no,1"),
+        format!("name,note{far}tokens\nAda,new{far}5"),
+        format!("Members{gap}tokens\n5\n7"),
+    ] {
+        for (name, bytes) in in_every_format(&[("Sheet", cells(&table))]) {
+            assert_eq!(text(&bytes).replace("1.1250", "1.125"), table, "{name}");
+        }
+    }
+}
+
+#[test]
+fn every_sheet_is_read_or_named() {
+    let tables = [
+        ("Notes", "votes\nTaken by the clerk"),
+        ("Spring", VOTES),
+        (".Draft", "proposal,voter,choice\nRoof,Cy,no"),
+        ("Autumn", "proposal,voter,choice,weight\nDoor,Bo,yes,2.5"),
+        ("Register", "voter,weight\nZoë,1.125\nBo,2.5\nCy,4"),
+        ("Proposals", "proposal,outcome\nRoof,failed\nDoor,passed"),
+    ];
+    let expected = import(&[1, 3, 4, 5].map(|at| tables[at]));
+    for (name, bytes) in in_every_format(&tables.map(|(name, table)| (name, cells(table)))) {
+        let imported = import_bytes(name, bytes);
+        for file in ["ballots.csv", "proposals.csv", "holders.csv"] {
+            assert_eq!(rows(&imported, file), rows(&expected, file), "{name}");
+        }
+        assert!(has_note(&imported, "skipping the sheet `Notes`") && has_note(&imported, "hidden sheet `.Draft`"), "{name}");
+    }
+}
+
+/// Changes the unpacked size that an archive states for its last part.
+fn with_stated_size(mut archive: Vec<u8>, size: u32) -> Vec<u8> {
+    let entry = archive.windows(4).rposition(|signature| signature == b"PK\x01\x02").expect("the archive has a part");
+    archive[entry + 24..entry + 28].copy_from_slice(&size.to_le_bytes());
+    archive
+}
+
+#[test]
+fn a_workbook_beyond_a_limit_is_refused_by_name() {
+    let ods = |rows: String| ods_of_rows(&[("Sheet", rows)]);
+    let ordinary = ods(ods_row(&ods_cell("x", 2), 2));
+    let mut books = vec![
+        (ods(ods_row(&ods_cell("x", 16_384), 6_000)), "at most 5000000 cells"),
+        (ods(ods_row(&ods_cell("x", 99_999_999_999), 1)), "at most 5000000 cells"),
+        (ods(ods_row(&ods_cell("x", 1), 99_999_999_999)), "at most 5000000 cells"),
+        (ods(ods_row(&ods_cell("x", 10_000), 1) + &ods_row(&ods_cell("x", 1), 500)), "at most 5000000 cells"),
+        (ods(ods_row(&ods_cell("x", 16_385), 1)), "at most 16384 columns"),
+        (ods(ods_row(&ods_cell(&"x".repeat(1000), 1), 64_001)), "at most 64 MB of text"),
+        (ods(ods_row("", 4_000_000_000) + &ods_row(&ods_cell("x", 2), 1)), "at most 64 MB of text"),
+        (ods(ods_row(&ods_cell(r#"<text:s text:c="4000000000"/>"#, 1), 1)), "at most 200000 bytes, found a longer one at A1"),
+        (ods(ods_row(&ods_cell(&"é".repeat(100_001), 1), 1)), "at most 200000 bytes"),
+        (ods("<a>".repeat(200) + &"</a>".repeat(200)), "damaged"),
+        (with_stated_size(ordinary.clone(), 200_000_001), "at most 200 MB unpacked"),
+        (with_stated_size(ordinary.clone(), 20), "damaged"),
+        ([ordinary, vec![0; 32_000_000]].concat(), "at most 32 MB"),
+        (zip(&[("content.xml".to_owned(), b"<office:text/>".to_vec())]), "damaged"),
+    ];
+    let long = Vec::from_iter((0..2_200).map(|row| (row, 0, Value::Text("x".repeat(30_000)))));
+    books.extend(in_every_format(&[("Sheet", long)]).into_iter().skip(2).map(|(_, bytes)| (bytes, "at most 64 MB of text")));
+    let shared = format!("<si><t>{}</t></si>", "x".repeat(200_000));
+    books.push((xlsx_of_rows(&[("Sheet", r#"<c t="s"><v>0</v></c>"#.repeat(321))], &shared, ""), "at most 64 MB of text"));
+    books.extend(in_every_format(&vec![("Sheet", cells("x")); 1001]).map(|(_, bytes)| (bytes, "at most 1000 sheets")));
+    for (number, (bytes, limit)) in books.into_iter().enumerate() {
+        let message = import_contents(vec![("book".to_owned(), bytes)]).map(|_| ()).expect_err(limit).to_string();
+        assert!(message.contains(limit) && message.contains("book"), "{number}: {message}");
+    }
+}
+
+#[test]
+fn a_workbook_at_a_limit_is_read() {
+    let ods = |rows: String| ods_of_rows(&[("Sheet", rows)]);
+    assert_eq!(text(&ods(ods_row(&ods_cell("x", 16_384), 1))).len(), 2 * 16_384 - 1);
+    assert_eq!(text(&ods(ods_row(&ods_cell(&"é".repeat(100_000), 1), 1))).len(), 200_000);
+    assert_eq!(text(&ods(ods_row(&ods_cell("x", 10_000), 1) + &ods_row(&ods_cell("x", 1), 499))).lines().count(), 500);
+    for (name, bytes) in in_every_format(&vec![("Sheet", cells("x")); 1000]) {
+        assert_eq!(text(&bytes), "x", "{name}");
+    }
+}
