@@ -3,13 +3,14 @@
 //! Weights are added exactly. The engine compares 64-bit integers, so the sums are then given to it in the finest unit that fits.
 
 use crate::amount::{Amount, PER_WEIGHT};
-use crate::ballot::{Answer, Ballot};
+use crate::ballot::{Answer, Ballot, Choice};
 use crate::invalid;
 use crate::polls::{self, PollResult};
 use crate::record::{PollTerms, Proposal, Record};
-use crate::rule::{CapBase, Keys, Rules, Weighing, Weights, with_amount, with_margin};
+use crate::rejection::Rejection;
+use crate::rule::{CapBase, Counts, Keys, Rules, Weighing, Weights, with_amount, with_margin};
 use folkmoot_base::rules::majority::Majority;
-use folkmoot_base::rules::quorum::{Quorum, Rounding};
+use folkmoot_base::rules::quorum::{Quorum, QuorumBase, Rounding};
 use folkmoot_base::rules::weight::Curve;
 use folkmoot_base::rules::{Count, Facts, Side};
 use folkmoot_base::units::{Ratio, Weight};
@@ -26,6 +27,8 @@ pub struct Tally {
     pub heads: [u32; 3],
     /// By [`Weights`].
     pub weights: [[Amount; 3]; 2],
+    /// The invalid ballots, by [`Weights`]. They count only towards a quorum of all ballots.
+    pub invalid: [Amount; 2],
 }
 
 impl Tally {
@@ -46,11 +49,17 @@ impl Tally {
         }
         self
     }
+
+    /// Takes away an invalid ballot.
+    pub fn without_invalid(mut self, weights: [Amount; 2]) -> Tally {
+        self.invalid = [0, 1].map(|at| Amount(self.invalid[at].0.saturating_sub(weights[at].0)));
+        self
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Verdict {
-    /// Whether it meets `quorum`, `threshold` and `approval`.
+    /// Whether it meets `quorum`, `threshold` and `approval`, and is not rejected.
     pub meets_quorum: bool,
     pub has_majority: bool,
 }
@@ -148,7 +157,13 @@ impl<'r> Counter<'r> {
 
     fn check(&self, terms: &Terms, proposal: &Proposal) -> Result<(), Problems> {
         let (rule, quorum) = (terms.rule, terms.rule.required_quorum());
-        if terms.has_quorum() && rule.adjusts_weights(self.is_weighted) && rule.quorum_on.is_none() {
+        if rule.has_threshold_of(Counts::Against) && terms.threshold.is_none() {
+            let hint = "fill in the record's column `quorum`, or give one amount for all: `rejection = { above = 1_000 }`";
+            let found = format!("none for `{}`", proposal.id);
+            return Err(invalid(&self.rules.name, "an amount for the votes against to exceed", &found, hint));
+        }
+        let weighs_quorum = terms.requirements().next().is_some() || rule.can_reject();
+        if weighs_quorum && rule.adjusts_weights(self.is_weighted) && rule.quorum_on.is_none() {
             let hint = "`quorum_on = \"recorded\"` keeps the quorum on the weights as recorded, so that only the majority changes; \
                         with `\"adjusted\"` it counts the new weights, and its amount must be in their unit";
             return Err(invalid(&self.rules.name, "`quorum_on` in a rule that changes weights and has a quorum", "none", hint));
@@ -160,6 +175,7 @@ impl<'r> Counter<'r> {
                 "quorum",
                 if let Quorum::SquareRoot(_) = quorum { terms.members.is_none() } else { is_share && lacks(terms.quorum_on()) },
             ),
+            ("rejection", matches!(rule.rejection, Some(Rejection::AboveOfAll(_))) && lacks(terms.quorum_on())),
             ("approval", rule.required_approval().is_some() && lacks(terms.quorum_on())),
             (
                 "majority",
@@ -223,14 +239,21 @@ impl Terms<'_> {
     /// Adds up the ballots that say yes, no or abstain.
     pub fn tally(&self, ballots: &[Ballot]) -> Tally {
         let answered = ballots.iter().filter_map(|ballot| Some((ballot.choice.answer()?, self.weights(ballot))));
-        answered.fold(Tally::default(), |tally, (answer, weights)| tally.change(answer, weights, true))
+        let invalid = || ballots.iter().filter(|ballot| matches!(ballot.choice, Choice::Invalid));
+        let invalid = [0, 1].map(|at| invalid().map(|ballot| self.weights(ballot)[at]).sum());
+        answered.fold(Tally { invalid, ..Tally::default() }, |tally, (answer, weights)| tally.change(answer, weights, true))
     }
 
     pub fn has_quorum(&self) -> bool {
-        self.requirements().next().is_some()
+        self.requirements().next().is_some() || self.voters_needed().is_some()
     }
 
-    fn quorum_on(&self) -> Weights {
+    /// Returns its threshold, if that is a number of voters.
+    fn voters_needed(&self) -> Option<Amount> {
+        self.threshold.filter(|amount| *amount > Amount::ZERO && self.rule.has_threshold_of(Counts::Voters))
+    }
+
+    pub fn quorum_on(&self) -> Weights {
         self.rule.quorum_on.unwrap_or(Weights::Adjusted)
     }
 
@@ -238,7 +261,8 @@ impl Terms<'_> {
     fn requirements(&self) -> impl Iterator<Item = (Quorum, Rounding, Amount)> {
         let electorate = self.electorate[self.quorum_on() as usize].unwrap_or_default();
         let quorum = Some(self.rule.required_quorum()).filter(|quorum| *quorum != Quorum::None);
-        let threshold = self.rule.threshold.zip(self.threshold).filter(|(_, amount)| *amount > Amount::ZERO);
+        let threshold = self.rule.threshold.filter(|own| !matches!(own.counts, Counts::Against | Counts::Voters));
+        let threshold = threshold.zip(self.threshold).filter(|(_, amount)| *amount > Amount::ZERO);
         let all = [
             quorum.map(|quorum| (quorum, self.rule.rounding.unwrap_or_default(), electorate)),
             self.rule.required_approval().map(|share| (Quorum::For(share), Rounding::Exact, electorate)),
@@ -263,7 +287,8 @@ impl Terms<'_> {
             let gap = quorum.gap(rounding, &facts);
             gap.had.weight.0 as f64 / gap.needed.0.max(1) as f64
         });
-        reached.min_by(f64::total_cmp)
+        let of_voters = self.voters_needed().map(|needed| f64::from(tally.n_ballots()) / needed.votes());
+        reached.chain(of_voters).min_by(f64::total_cmp)
     }
 
     /// Returns the share of the electorate that took part, as quorums that follow the turnout see it.
@@ -278,11 +303,16 @@ impl Terms<'_> {
             let (quorum, facts) = self.quorum_facts((quorum, rounding, whole), tally, bias);
             quorum.is_met(rounding, &facts)
         });
+        let has_voters = self.voters_needed().is_none_or(|needed| u128::from(tally.n_ballots()) * Amount::ONE.0 >= needed.0);
+        let meets_quorum = meets_quorum && has_voters && !self.is_rejected(tally);
         let (sums, whole) = (tally.adjusted(), self.electorate[Weights::Adjusted as usize].unwrap_or_default());
         let (helps, hinders) = rounders(sums.into_iter().sum::<Amount>().max(whole), 1, bias);
         let count = count(tally.heads, [helps(sums[0]), hinders(sums[1]), hinders(sums[2])]);
         let majority = with_margin(self.rule.majority.unwrap_or_default(), |margin| hinders(margin.into()));
-        Verdict { meets_quorum, has_majority: majority.carries(&count, hinders(whole)) == Some(true) }
+        Verdict {
+            meets_quorum,
+            has_majority: self.rule.is_optimistic() || majority.carries(&count, hinders(whole)) == Some(true),
+        }
     }
 
     fn quorum_facts(
@@ -291,7 +321,11 @@ impl Terms<'_> {
         tally: &Tally,
         bias: Bias,
     ) -> (Quorum, Facts<'static>) {
-        let sums = tally.weights[self.quorum_on() as usize];
+        let mut sums = tally.weights[self.quorum_on() as usize];
+        if quorum.counted() == QuorumBase::Cast {
+            let neither = &mut sums[Answer::Abstain as usize];
+            neither.0 = neither.0.saturating_add(tally.invalid[self.quorum_on() as usize].0);
+        }
         // The engine rounds to whole votes only in its usual unit.
         let finest = if rounding == Rounding::Exact { 1 } else { PER_WEIGHT };
         let amount =

@@ -18,6 +18,7 @@ mod moment;
 mod polls;
 mod record;
 mod recount;
+mod rejection;
 mod rule;
 mod scores;
 mod settings;

@@ -158,6 +158,8 @@ pub struct LeftOut {
     pub incomplete: usize,
     /// Their source counts them in a way that Folkmoot cannot.
     pub unsupported: usize,
+    /// A fit leaves them out: a scenario's vote cannot state their rejection quorum, or their quorum of voters beside weights.
+    pub unsimulated: usize,
 }
 
 impl Record {
@@ -169,7 +171,7 @@ impl Record {
         let (kept, incomplete): (Vec<_>, Vec<_>) =
             supported.into_iter().partition(|proposal| with_incomplete || proposal.is_complete());
         let (open, cancelled) = (count(Outcome::Open), count(Outcome::Cancelled));
-        (kept, LeftOut { open, cancelled, incomplete: incomplete.len(), unsupported: unsupported.len() })
+        (kept, LeftOut { open, cancelled, incomplete: incomplete.len(), unsupported: unsupported.len(), unsimulated: 0 })
     }
 
     /// Refuses rules that name something which the record lacks.

@@ -1,6 +1,7 @@
 //! Counts a record again, under the rule in force and under another, as if everybody had voted as they did.
 
 use crate::amount::Amount;
+use crate::ballot::Choice;
 use crate::count::{Counter, Terms};
 use crate::polls::PollResult;
 use crate::record::{LeftOut, Outcome, PollTerms, Proposal, Record};
@@ -78,7 +79,7 @@ pub struct Counted {
     pub abstain: Amount,
     /// The votes that count towards the quorum, as a multiple of it; of several, the one furthest from being met. `None` without any.
     pub quorum_reached: Option<f64>,
-    /// Whether it meets `quorum`, `threshold` and `approval`.
+    /// Whether it meets `quorum`, `threshold` and `approval`, and is not rejected.
     pub meets_quorum: bool,
     /// Whether it has its `majority`.
     pub has_majority: bool,
@@ -86,6 +87,10 @@ pub struct Counted {
     pub passes: bool,
     /// Whether that depends on digits beyond the eighteenth significant one.
     pub depends_on_rounding: bool,
+    /// The votes against, as a multiple of the rejection quorum. `None` without one, or if it is zero.
+    pub rejection_reached: Option<f64>,
+    /// Whether they exceed the rejection quorum.
+    pub is_rejected: bool,
 }
 
 /// Why a decision changes.
@@ -166,7 +171,7 @@ pub fn recount(record: &Record, other: Option<&Rules>, with_incomplete: bool) ->
     }
     let left_out = record.decided(with_incomplete).1;
     if decisions.is_empty() && polls.is_empty() {
-        let LeftOut { open, cancelled, incomplete, unsupported } = left_out;
+        let LeftOut { open, cancelled, incomplete, unsupported, .. } = left_out;
         let found = format!(
             "none: {open} are open, {cancelled} cancelled, {incomplete} incomplete and {unsupported} of a kind that cannot be counted"
         );
@@ -198,6 +203,8 @@ fn count_decision(proposal: &Proposal, terms: &[Terms; 2]) -> Decision {
             has_majority: verdict.has_majority,
             passes: verdict.passes(),
             depends_on_rounding: terms.depends_on_rounding(tally),
+            rejection_reached: terms.rejection_reached(tally),
+            is_rejected: terms.is_rejected(tally),
         }
     });
     let cause = if counts[0].has_majority == counts[1].has_majority { Cause::Quorum } else { Cause::Majority };
@@ -214,13 +221,16 @@ fn count_decision(proposal: &Proposal, terms: &[Terms; 2]) -> Decision {
 
 /// Adds to each voter's number of ballots, and of decisions that would have had the other outcome without the ballot.
 fn count_decisive(proposal: &Proposal, terms: &[Terms; 2], voters: &mut [(usize, [usize; 2])]) {
-    let answered = || proposal.ballots.iter().filter_map(|ballot| Some((ballot, ballot.choice.answer()?)));
-    answered().for_each(|(ballot, _)| voters[ballot.voter as usize].0 += 1);
+    let cast = || proposal.ballots.iter().filter(|ballot| ballot.choice != Choice::Unknown);
+    cast().for_each(|ballot| voters[ballot.voter as usize].0 += 1);
     for (rule, terms) in terms.iter().enumerate() {
         let tally = terms.tally(&proposal.ballots);
         let passes = terms.verdict(&tally).passes();
-        for (ballot, answer) in answered() {
-            let without = tally.change(answer, terms.weights(ballot), false);
+        for ballot in cast() {
+            let without = match ballot.choice.answer() {
+                Some(answer) => tally.change(answer, terms.weights(ballot), false),
+                None => tally.without_invalid(terms.weights(ballot)),
+            };
             voters[ballot.voter as usize].1[rule] += usize::from(terms.verdict(&without).passes() != passes);
         }
     }

@@ -2,6 +2,7 @@
 
 use crate::amount::Amount;
 use crate::record::{Method, Proposal};
+use crate::rejection::Rejection;
 use crate::{invalid, settings};
 use folkmoot_base::format;
 use folkmoot_base::rules::majority::Majority;
@@ -62,6 +63,10 @@ pub enum Counts {
     Participation,
     ForAndAbstain,
     ForAndAgainst,
+    /// A rejection quorum: the proposal fails if they exceed the amount.
+    Against,
+    /// All ballots, each as one whatever its weight.
+    Voters,
 }
 
 impl Counts {
@@ -69,7 +74,8 @@ impl Counts {
     pub fn quorum(self, share: Ratio) -> Quorum {
         match self {
             Counts::For => Quorum::For(share),
-            Counts::Participation => Quorum::Participation(share),
+            Counts::Participation | Counts::Voters => Quorum::Participation(share),
+            Counts::Against => Quorum::Against(share),
             Counts::ForAndAbstain => Quorum::ForAndAbstain(share),
             Counts::ForAndAgainst => Quorum::ForAndAgainst(share),
         }
@@ -95,6 +101,20 @@ pub struct OwnThreshold {
     pub times: Option<Factor>,
 }
 
+impl OwnThreshold {
+    fn describe(self) -> String {
+        let demand = match self.counts {
+            Counts::For => "the votes in favour must reach",
+            Counts::Participation => "the votes cast must reach",
+            Counts::ForAndAbstain => "the votes in favour or abstaining must reach",
+            Counts::ForAndAgainst => "the votes for or against must reach",
+            Counts::Against => "it is rejected if the votes against exceed",
+            Counts::Voters => "the number of voters must reach",
+        };
+        format!("{demand} {}the proposal's own threshold", self.times.map_or_else(String::new, |n| format!("{n} times ")))
+    }
+}
+
 macro_rules! keys {
     ($($(#[$attribute:meta])* $key:ident: $kind:ty,)*) => {
         /// A rule as a file has it. A kind of decision takes the keys that it leaves out from the general rule.
@@ -103,7 +123,7 @@ macro_rules! keys {
         pub struct Keys {
             $($(#[$attribute])* pub $key: Option<$kind>,)*
             #[serde(default, skip_serializing)]
-            kinds: BTreeMap<String, Keys>,
+            pub kinds: BTreeMap<String, Keys>,
         }
 
         impl Keys {
@@ -126,6 +146,8 @@ keys! {
     approval: Ratio,
     quorum_on: Weights,
     majority: Majority,
+    optimistic: bool,
+    rejection: Rejection,
     electorate: Weight,
     members: u32,
     ranked: Ranked,
@@ -158,6 +180,26 @@ impl Keys {
         self.quorum.filter(|quorum| quorum.share().is_none_or(|share| share.num > 0)).unwrap_or_default()
     }
 
+    /// Returns whether a proposal passes without a majority.
+    pub fn is_optimistic(&self) -> bool {
+        self.optimistic == Some(true)
+    }
+
+    /// Returns whether each proposal's own threshold counts these ballots.
+    pub fn has_threshold_of(&self, counts: Counts) -> bool {
+        self.threshold.is_some_and(|own| own.counts == counts)
+    }
+
+    /// Returns whether enough votes against reject a proposal.
+    pub fn can_reject(&self) -> bool {
+        self.rejection.is_some() || self.has_threshold_of(Counts::Against)
+    }
+
+    /// Returns whether a scenario's vote can state the rule.
+    pub fn can_be_simulated(&self, is_weighted: bool) -> bool {
+        !(self.is_optimistic() || self.can_reject() || is_weighted && self.has_threshold_of(Counts::Voters))
+    }
+
     fn to_toml(&self) -> String {
         let table = toml::Table::try_from(self).expect("a rule is a table");
         table.iter().map(|(key, value)| format!("{key} = {value}\n")).collect()
@@ -166,16 +208,11 @@ impl Keys {
     fn describe(&self, is_weighted: bool) -> String {
         let votes = |weight: Weight| format!("{} votes", format::trimmed(weight.votes(), 6));
         let majority = match self.majority.unwrap_or_default() {
+            _ if self.is_optimistic() => Prose::of("it needs no majority"),
             Majority::Margin(margin) => Prose::of(format!("it passes if yes leads by more than {}", votes(margin))),
             majority => majority.provisions(),
         };
-        let threshold = self.threshold.map(|OwnThreshold { counts, times }| {
-            let ballots = ["in favour", "cast", "in favour or abstaining", "for or against"][counts as usize];
-            format!(
-                "the votes {ballots} must reach {}the proposal's own threshold",
-                times.map_or_else(String::new, |n| format!("{n} times "))
-            )
-        });
+        let threshold = self.threshold.map(OwnThreshold::describe);
         let (quorum, approval) = (self.required_quorum(), self.required_approval());
         let has_requirement = threshold.is_some() || approval.is_some();
         let whole = if self.cap_of == Some(CapBase::Cast) { "the weight cast" } else { "all holdings" };
@@ -190,6 +227,7 @@ impl Keys {
             )
             .and_any(approval.map(|share| format!("{} of all votes must be in favour", at_least(share, exact_part))))
             .and_any(threshold)
+            .and_any(self.rejection.map(|rejection| rejection.describe(&votes)))
             .and_if(
                 self.quorum_on == Some(Weights::Recorded) && self.adjusts_weights(is_weighted),
                 "the quorum counts recorded weights",
@@ -224,6 +262,14 @@ impl Rules {
     pub(crate) fn assumed(threshold: Option<Counts>) -> Rules {
         let threshold = threshold.map(|counts| OwnThreshold { counts, times: None });
         Rules::new("the assumed rule", Keys { majority: Some(Majority::Half), threshold, ..Keys::default() })
+    }
+
+    /// Adds the rules that an export states for some kinds. A kind that already has a rule keeps it.
+    pub(crate) fn with_kinds(mut self, stated: BTreeMap<String, Keys>) -> Rules {
+        for (kind, keys) in stated {
+            self.keys.kinds.entry(kind).or_insert(keys);
+        }
+        Rules::new(&self.name, self.keys)
     }
 
     /// Reads a file of rules, or takes the vote of a scenario. `stage` picks one of several, as `KIND` or `KIND.STAGE`.
@@ -292,7 +338,11 @@ impl Rules {
     }
 
     pub(crate) fn to_toml(&self, is_assumed: bool) -> String {
-        let source = if is_assumed { "It is assumed: correct it" } else { "It comes from the mapping" };
+        let source = match (is_assumed, self.kinds.is_empty()) {
+            (true, true) => "It is assumed: correct it",
+            (true, false) => "The export states the keys of the kinds; the rest is assumed: correct it",
+            (false, _) => "It comes from the mapping",
+        };
         let general = Keys { majority: Some(self.keys.majority.unwrap_or_default()), ..self.keys.clone() };
         let kinds = self
             .keys

@@ -72,13 +72,14 @@ fn nonzero(counts: &[(usize, &str)]) -> String {
 }
 
 /// Says which proposals were not used, if any.
-fn left_out_line(&LeftOut { open, cancelled, incomplete, unsupported }: &LeftOut) -> String {
+fn left_out_line(&LeftOut { open, cancelled, incomplete, unsupported, unsimulated }: &LeftOut) -> String {
     let incomplete = (incomplete, "whose ballots are missing or do not add up (`--incomplete` uses them)");
     match nonzero(&[
         (open, "open"),
         (cancelled, "cancelled"),
         incomplete,
         (unsupported, "that cannot be counted (see problems.csv)"),
+        (unsimulated, "whose rule a scenario cannot state (`optimistic`, a rejection quorum, or a threshold of voters)"),
     ]) {
         none if none.is_empty() => none,
         some => paragraph(&format!("Proposals left out: {some}."), ""),

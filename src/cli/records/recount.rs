@@ -23,7 +23,11 @@ A file of rules states a whole rule: it takes nothing from the rule in force. It
   quorum       { for_weight = 320_000 }, { participation = \"20%\" }, ...
   approval, rounding, curve, cap    as in a scenario's vote: see `folkmoot rules vote`
   threshold    each proposal's own quorum: { counts = \"for\", times = 0.5 }; `counts` is `for`,
-               `participation`, `for_and_abstain` or `for_and_against`
+               `participation`, `for_and_abstain`, `for_and_against`, `voters` (their number), or
+               `against`: a rejection quorum, which fails a proposal if those votes exceed it
+  rejection    one such quorum for all: { above = 1_000 }, { above_of_cast = \"30%\" } or
+               { above_of_all = \"10%\" }
+  optimistic   true: a proposal needs no majority, and passes unless a quorum stops it
   weight       \"recorded\" (the default), or \"per_seat\" for one vote per voter
   quorum_on    \"recorded\" or \"adjusted\": the weights that quorums count, if the rule changes them
   cap_of       \"electorate\" (the default) or \"cast\": what `cap` is a share of

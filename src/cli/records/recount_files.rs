@@ -28,7 +28,8 @@ pub fn attach<'r>(output: Output<'r>, report: &Recount, has_other: bool, command
 fn decision_table(report: &Recount) -> Vec<u8> {
     let per_rule = "yes,no,abstain,quorum_reached,meets_quorum,has_majority,passes,depends_on_rounding";
     let header = format!(
-        "proposal,opens,recorded,is_complete,ballots_yes,ballots_no,ballots_abstain,{per_rule},new_{},changed_by",
+        "proposal,opens,recorded,is_complete,ballots_yes,ballots_no,ballots_abstain,{per_rule},new_{},changed_by,\
+         rejection_reached,is_rejected,new_rejection_reached,new_is_rejected",
         per_rule.replace(',', ",new_")
     );
     let counted = |it: &Counted| {
@@ -41,7 +42,8 @@ fn decision_table(report: &Recount) -> Vec<u8> {
         let cause = it.changed_by.map_or("", |cause| if cause == Cause::Quorum { "quorum" } else { "majority" });
         let start = [it.proposal.clone(), it.opens.clone().unwrap_or_default(), recorded, u8::from(it.is_complete).to_string()];
         let counts = it.ballots.iter().map(u32::to_string).chain(it.counts.iter().flat_map(counted));
-        start.into_iter().chain(counts).chain([cause.to_owned()]).collect()
+        let rejections = it.counts.iter().flat_map(|it| [cell(it.rejection_reached), u8::from(it.is_rejected).to_string()]);
+        start.into_iter().chain(counts).chain([cause.to_owned()]).chain(rejections).collect()
     });
     csv_table([header_row(&header)].into_iter().chain(rows))
 }

@@ -87,8 +87,13 @@ fn change_row(decision: &Decision) -> Vec<String> {
     let votes = |votes: f64| trimmed(votes, if votes < 100.0 { 2 } else { 0 });
     let cells = |counted: &Counted| {
         // Rounded down, so that 100 % is shown only for a quorum that is met.
-        let quorum =
-            counted.quorum_reached.map_or("none".to_owned(), |reached| format!("{} %", trimmed((100.0 * reached).floor(), 0)));
+        let turnout = counted.quorum_reached.map(|reached| format!("{} %", trimmed((100.0 * reached).floor(), 0)));
+        let rejection = match counted.rejection_reached {
+            _ if counted.is_rejected => Some("rejected".to_owned()),
+            reached => reached.map(|reached| format!("{} % of rejection", trimmed((100.0 * reached).floor(), 0))),
+        };
+        let quorums = Vec::from_iter(turnout.into_iter().chain(rejection));
+        let quorum = if quorums.is_empty() { "none".to_owned() } else { quorums.join(", ") };
         [format!("{} to {}", votes(counted.yes.votes()), votes(counted.no.votes())), quorum]
     };
     let start = [

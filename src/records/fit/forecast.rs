@@ -97,7 +97,7 @@ impl<'e> Forecaster<'e> {
             tallies.extend(simulation.world().closings().iter().map(|closing| {
                 let sides = [closing.count.yes, closing.count.no, closing.count.abstain];
                 let weights = sides.map(|side| Amount(u128::from(side.weight.0).saturating_mul(per_unit)));
-                Tally { heads: sides.map(|side| side.seats), weights: [weights; 2] }
+                Tally { heads: sides.map(|side| side.seats), weights: [weights; 2], ..Tally::default() }
             }));
             rallied.extend(simulation.events().iter().filter_map(|event| match event {
                 Event::Rallied(party, _) => Some(party.idx()),

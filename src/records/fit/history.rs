@@ -21,7 +21,13 @@ pub struct Observed<'r> {
 
 /// Returns the decided yes-or-no proposals in the order of their opening, and the numbers of the others but for polls.
 pub fn observe(record: &Record, with_incomplete: bool) -> Result<(Vec<Observed<'_>>, LeftOut), Problems> {
-    let (counter, (decided, left_out)) = (Counter::new(&record.rules, record)?, record.decided(with_incomplete));
+    let (counter, (mut decided, mut left_out)) = (Counter::new(&record.rules, record)?, record.decided(with_incomplete));
+    let is_weighted = record.is_weighted();
+    decided.retain(|proposal| {
+        let is_kept = proposal.is_poll || record.rules.of_kind(&proposal.kind).0.can_be_simulated(is_weighted);
+        left_out.unsimulated += usize::from(!is_kept);
+        is_kept
+    });
     let observe = |proposal| {
         let terms = counter.terms(proposal)?;
         if terms.rule.cap.is_some()

@@ -185,6 +185,11 @@ fn kind_name(classes: &[Class], at: usize) -> String {
 
 pub(crate) fn ensure_enough(record: &Record, n_decisions: usize, needed: usize, left_out: LeftOut) -> Result<(), Problems> {
     let hint = match left_out.incomplete {
+        0 if left_out.unsimulated > 0 => format!(
+            "{} more have a rule that a scenario cannot state (`optimistic`, a rejection quorum, or a threshold of voters); to fit \
+             their turnout and support, remove those keys from the record's rule.toml",
+            left_out.unsimulated
+        ),
         0 => "a smaller record fits badly; `folkmoot recount` takes one of any size".to_owned(),
         n => format!("{n} more are incomplete, and `--incomplete` uses them; `folkmoot recount` takes a record of any size"),
     };

@@ -1,7 +1,6 @@
 //! Decides what each ballot of a proposal says, once its options and type are known.
 
 use super::draft::{Known, Mark};
-use super::formats::choice_of_cells;
 use super::mapping::Mapping;
 use super::words::Meaning;
 use crate::ballot::{Answer, Choice};
@@ -43,18 +42,10 @@ pub fn read(
         Mark::Known(Known::Unreadable) => Choice::Unknown,
         Mark::Known(Known::Invalid) => Choice::Invalid,
         Mark::Known(Known::Absent) => return Ok(Reading::Absent),
-        Mark::Cells(cells) => {
-            if proposal.kind.is_empty() {
-                proposal.kind = mapping.snapshot_type.clone().unwrap_or_default();
-            }
-            choice_of_cells(cells, &proposal.kind).ok_or_else(|| {
-                let found = if proposal.kind.is_empty() { "no type".to_owned() } else { format!("the type `{}`", proposal.kind) };
-                let message = format!("expected a type of vote that fits the ballots of `{}`, found {found}", proposal.id);
-                let hint = "import the proposal's JSON too, or put `snapshot_type = \"ranked-choice\"` into a mapping; the other \
-                            types with several choices are `approval`, `weighted` and `quadratic`";
-                error(message, hint)
-            })?
-        }
+        Mark::Snapshot(mark) => match mark.choice(proposal, answers, mapping).map_err(|(message, hint)| error(message, hint))? {
+            Some(choice) => choice,
+            None => return read(&(Mark::Text(mark.text().to_owned()), place.clone()), proposal, answers, mapping),
+        },
         Mark::Text(text) => {
             return read_text(text, proposal, answers, mapping).ok_or_else(|| {
                 let hint = "list it under `[words]` in the mapping, as `yes`, `no`, `abstain`, `absent` or `not_a_member`; in a wide \

@@ -5,6 +5,7 @@ use crate::amount::Amount;
 use crate::ballot::Answer;
 use crate::moment::Moment;
 use crate::record::Proposal;
+use crate::rule::Keys;
 use crate::table::Row;
 use folkmoot_model::scenario::Problem;
 use std::collections::{BTreeMap, BTreeSet};
@@ -21,8 +22,8 @@ pub enum Mark {
     Text(String),
     /// A word that needs no mapping.
     Known(Known),
-    /// Snapshot's cells of a ballot with several options, or its list of them: what they mean depends on the type of the vote.
-    Cells(Vec<String>),
+    /// What it means depends on the type of the vote.
+    Snapshot(super::formats::SnapshotMark),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -74,6 +75,8 @@ pub struct ProposalDraft {
     pub stated_abstain: Option<Amount>,
     pub stated_weight: Option<Amount>,
     pub stated_ballots: Option<Amount>,
+    /// What is still needed of its export when all files are read.
+    pub origin: super::formats::Origin,
 }
 
 #[derive(Default)]
@@ -90,6 +93,8 @@ pub struct Draft {
     pub formats: BTreeSet<&'static str>,
     /// The ballots that a format's own quorum counts.
     pub threshold_counts: Option<crate::rule::Counts>,
+    /// The rules that the exports state, by kind of decision.
+    pub kinds: BTreeMap<String, Keys>,
     /// Whether the table being read has a contract's amounts, whose decimals the user has not given.
     pub is_reading_raw_amounts: bool,
     /// Ballots that the source marks as replaced or revoked.
@@ -136,18 +141,23 @@ impl Draft {
     }
 
     /// Adds a ballot. Names that differ only in case are the same voter.
-    pub fn add(&mut self, row: &Row, Cast { proposal, voter, mark, weight, time }: Cast) {
+    pub fn add(&mut self, row: &Row, cast: Cast) {
+        self.add_at(&|| row.place(), cast);
+    }
+
+    /// Adds a ballot like [`Draft::add`], when its row is no longer at hand.
+    pub fn add_at(&mut self, place: &dyn Fn() -> String, Cast { proposal, voter, mark, weight, time }: Cast) {
         let name = normalised(voter);
         let voter = *self.voter_positions.entry(identity(&name)).or_insert_with(|| {
             self.voters.push(name);
             self.voters.len() as u32 - 1
         });
         let mark = *self.mark_positions.entry(mark).or_insert_with_key(|mark| {
-            self.marks.push((mark.clone(), row.place()));
+            self.marks.push((mark.clone(), place()));
             self.marks.len() as u32 - 1
         });
         if weight.is_none() && self.first_unweighted.is_none() {
-            self.first_unweighted = Some(row.place());
+            self.first_unweighted = Some(place());
         }
         self.proposal(proposal).entries.push(Entry { voter, mark, weight, time });
     }

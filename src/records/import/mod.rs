@@ -146,10 +146,12 @@ fn finish(
         return Err(if skipped.is_empty() { none } else { Problems(skipped.into_iter().take(3).collect()) });
     }
     check_tables_found(&name, mapping, &draft, &mut skipped)?;
+    formats::settle(&name, mapping, &mut draft);
     let proposals = assemble::assemble(&mut draft, mapping, &mut summary)?;
-    let has_thresholds = proposals.iter().any(|proposal| proposal.quorum.is_some_and(|quorum| quorum.0 > 0));
+    let mut general = proposals.iter().filter(|it| draft.kinds.get(&it.kind).is_none_or(|keys| keys.threshold.is_none()));
+    let has_thresholds = general.any(|proposal| proposal.quorum.is_some_and(|quorum| quorum.0 > 0));
     let assumed = || Rules::assumed(has_thresholds.then(|| draft.threshold_counts.unwrap_or(Counts::Participation)));
-    let rules = mapping.rule.clone().map_or_else(assumed, |keys| Rules::new("the mapping", keys));
+    let rules = mapping.rule.clone().map_or_else(assumed, |keys| Rules::new("the mapping", keys)).with_kinds(draft.kinds);
     let record = Record { name, proposals, voters: draft.voters, holders: draft.holders.into_iter().collect(), rules };
     (summary.formats, summary.is_rule_assumed) = (draft.formats.into_iter().collect(), mapping.rule.is_none());
     record.check(&record.rules)?;
@@ -219,7 +221,7 @@ fn read_file(file: &str, bytes: Vec<u8>, mapping: &Mapping, draft: &mut Draft) -
 
 /// Adds the tables of a file or sheet to the draft. Returns why they are of no use, if none is known.
 fn read_tables(file: &str, tables: &[Table], mapping: &Mapping, draft: &mut Draft) -> Result<Option<Problem>, Problems> {
-    if mapping.ballots.is_none() && formats::read_loomio_poll(tables, draft)? {
+    if mapping.ballots.is_none() && formats::read_loomio_poll(tables, mapping, draft)? {
         return Ok(None);
     }
     let mut is_known = false;

@@ -6,12 +6,21 @@ mod snapshot;
 mod tally;
 
 pub use loomio::read_poll as read_loomio_poll;
-pub use snapshot::choice_of_cells;
+pub use snapshot::SnapshotMark;
 
 use super::draft::Draft;
 use super::mapping::Mapping;
 use crate::table::Table;
 use folkmoot_model::scenario::Problems;
+
+/// Where a proposal comes from, for the formats that must know it when all files are read.
+#[derive(Default)]
+pub enum Origin {
+    #[default]
+    Other,
+    Snapshot(Box<snapshot::Stated>),
+    Loomio(loomio::Export),
+}
 
 type Reader = fn(&Table, &Mapping, &mut Draft) -> Result<bool, Problems>;
 
@@ -45,6 +54,14 @@ pub const HEADINGS: [&str; 18] = [
     "proposer",
     "outcome",
 ];
+
+/// Decides what depends on several files. `name` is what messages call them.
+pub fn settle(name: &str, mapping: &Mapping, draft: &mut Draft) {
+    if draft.formats.contains("Snapshot") {
+        snapshot::settle(name, mapping, draft);
+    }
+    loomio::settle(draft);
+}
 
 /// Reads a table if it has a known format, and returns whether it does.
 pub fn read(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Result<bool, Problems> {

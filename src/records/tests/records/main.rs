@@ -1,6 +1,8 @@
 //! Imports and counts invented records through the library.
 
+mod loomio;
 mod polls;
+mod snapshot;
 mod stated_results;
 mod store;
 mod workbook_files;
