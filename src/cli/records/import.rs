@@ -23,14 +23,25 @@ poll CSV and group JSON, and a table with the columns `proposal`, `voter`, `choi
 `weight`, `time`, `quorum` and `outcome`. Anything else, as CSV, a workbook or JSON, needs one.
 
 A mapping is a TOML file whose values are the headings of columns:
-  [ballots]    proposal, voter, choice, weight, time, decimals
+  [ballots]    proposal, voter, choice, weight, time, time_of_day, decimals
+               an id may have several parts: proposal = [\"Meeting\", \"Motion\"]; {file}, {folder},
+               {path} and {day} are parts too, and {} is the id that would be read otherwise
+               on_behalf_of: the member for whom a proxy votes
+               anonymous: true, or the names that stand for a secret ballot
+               repeats: a voter's rows are \"separate\" ballots or \"marks\", or the \"last\" counts
+               rank, score: what each mark gives to its option
+               polls: true, or the proposals that choose among options
+               separator, ranked: how a cell lists options, and whether their order counts
                agrees_with: a ballot is yes if its choice equals this column
                for a wide table, only `voter` or `proposal`; every other column holds choices,
                unless `ignore` lists it or it does not fit `columns = \"Motion {}\"`
+               keep: rows and columns with choices that look like attendance, amounts or results
   [proposals]  proposal, opens, closes, duration, kind, options, quorum, electorate, stated_yes,
-               stated_no, stated_weight, stated_ballots, outcome, decimals
+               stated_no, stated_abstain, stated_weight, stated_ballots, stated_winner, outcome,
+               decimals
                polls, open, kinds.NAME: conditions such as { column = \"Type\", is = [\"poll\"] }
-  [holders]    voter, weight, decimals
+               method, seats: a value for all polls, or { column = \"Seats\" }
+  [holders]    voter, weight, decimals, repeats (\"add\" or \"last\"), count_heads
   [words]      yes, no, abstain, absent, not_a_member: lists of words; \"*\" is any other word
   [outcomes]   passed, failed, open, cancelled, unknown: likewise
   [rule]       the rule in force, with the keys of `folkmoot help recount`

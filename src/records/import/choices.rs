@@ -2,6 +2,7 @@
 
 use super::draft::{Known, Mark};
 use super::mapping::Mapping;
+use super::options::names_several_options;
 use super::words::Meaning;
 use crate::ballot::{Answer, Choice};
 use crate::record::Proposal;
@@ -46,7 +47,7 @@ pub fn read(
             Some(choice) => choice,
             None => return read(&(Mark::Text(mark.text().to_owned()), place.clone()), proposal, answers, mapping),
         },
-        Mark::Text(text) => {
+        Mark::Text(text) | Mark::Valued(text, _) => {
             return read_text(text, proposal, answers, mapping).ok_or_else(|| {
                 let hint = "list it under `[words]` in the mapping, as `yes`, `no`, `abstain`, `absent` or `not_a_member`; in a wide \
                             table, `ignore` skips rows and columns";
@@ -57,7 +58,7 @@ pub fn read(
     Ok(Reading::Cast(choice))
 }
 
-fn read_text(text: &str, proposal: &mut Proposal, answers: Option<&[Answer]>, mapping: &Mapping) -> Option<Reading> {
+pub fn read_text(text: &str, proposal: &mut Proposal, answers: Option<&[Answer]>, mapping: &Mapping) -> Option<Reading> {
     if mapping.is_stored && text == Choice::Invalid.to_string() {
         return Some(Reading::Cast(Choice::Invalid));
     } else if let Some(choice) = (mapping.is_stored && proposal.is_poll).then(|| Choice::parse_options(text)).flatten() {
@@ -67,7 +68,10 @@ fn read_text(text: &str, proposal: &mut Proposal, answers: Option<&[Answer]>, ma
     if let Some(meaning @ (Meaning::Absent | Meaning::NotAMember)) = known {
         return Some(meaning.into());
     }
-    let by_label = || proposal.options.iter().position(|label| label.to_lowercase() == text.to_lowercase());
+    let by_label = || {
+        let text = (!names_several_options(text) || answers.is_some()).then(|| text.to_lowercase())?;
+        proposal.options.iter().position(|label| label.to_lowercase() == text)
+    };
     let option = text.parse::<usize>().ok().and_then(|number| number.checked_sub(1));
     let option = option.filter(|at| *at < proposal.options.len()).or_else(by_label);
     let approved = |at: usize| Reading::Cast(Choice::Approved(vec![at as u32 + 1]));
@@ -84,9 +88,4 @@ fn read_text(text: &str, proposal: &mut Proposal, answers: Option<&[Answer]>, ma
         // Where the user has said what yes and no are, a number without a meaning is a mistake rather than an option.
         _ => known.or(words.of_other_words()).map(Reading::from).or_else(|| options().filter(|_| !words.names_answers())),
     }
-}
-
-/// Returns whether a text is a list, a ranking or a split of options.
-pub fn names_several_options(text: &str) -> bool {
-    text.contains(['+', '>', '=', ':']) && Choice::parse_options(text).is_some()
 }

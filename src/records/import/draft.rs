@@ -1,10 +1,11 @@
 //! Collects proposals and ballots from the files, in any order. What a ballot means may depend on its proposal, so that is decided
 //! when all are read.
 
+use super::source::Sources;
 use crate::amount::Amount;
 use crate::ballot::Answer;
 use crate::moment::Moment;
-use crate::record::Proposal;
+use crate::record::{ANONYMOUS, Proposal};
 use crate::rule::Keys;
 use crate::table::Row;
 use folkmoot_model::scenario::Problem;
@@ -20,6 +21,8 @@ pub const PROVISIONAL_DECIMALS: u32 = 12;
 pub enum Mark {
     /// A word, or options as a record writes them.
     Text(String),
+    /// An option with its rank or score.
+    Valued(String, Amount),
     /// A word that needs no mapping.
     Known(Known),
     /// What it means depends on the type of the vote.
@@ -58,6 +61,23 @@ pub struct Entry {
     pub mark: u32,
     pub weight: Option<Amount>,
     pub time: Option<Moment>,
+    /// Its row, among those of all [`Sources`].
+    pub position: u32,
+    /// A hash of the cells of its row that are not read.
+    pub other_cells: u32,
+}
+
+/// The meeting, contract or title that a proposal's first row gives.
+pub struct Scope {
+    pub heading: String,
+    pub value: String,
+    pub place: String,
+}
+
+/// A holder's first row in the register.
+pub struct Holder {
+    pub name: String,
+    pub position: u32,
 }
 
 #[derive(Default)]
@@ -66,6 +86,11 @@ pub struct ProposalDraft {
     pub entries: Vec<Entry>,
     /// Whether a table of proposals has it.
     pub is_listed: bool,
+    /// Its first row in a home-made table of proposals.
+    pub listed_at: Option<String>,
+    pub scopes: Vec<Scope>,
+    /// The labels or numbers of the options that such a table says won.
+    pub winners: Vec<String>,
     /// Whether the source names all members, those who stayed away too.
     pub has_roll: bool,
     /// Whether its amounts were read with [`PROVISIONAL_DECIMALS`].
@@ -83,12 +108,20 @@ pub struct ProposalDraft {
 pub struct Draft {
     pub proposals: Vec<ProposalDraft>,
     proposal_positions: BTreeMap<String, usize>,
+    /// The id that was asked for last, with its position: the rows of a proposal mostly follow each other.
+    last_proposal: Option<(String, usize)>,
+    /// What the mapping puts before the ids of the table that is being read.
+    prefix: String,
+    pub sources: Sources,
     pub voters: Vec<String>,
     voter_positions: BTreeMap<String, u32>,
+    n_anonymous: usize,
     /// Each with the place where it was first seen.
     pub marks: Vec<(Mark, String)>,
     mark_positions: BTreeMap<Mark, u32>,
     pub holders: BTreeMap<String, Amount>,
+    /// By [`identity`].
+    pub holder_rows: BTreeMap<String, Holder>,
     /// The formats of the files.
     pub formats: BTreeSet<&'static str>,
     /// The ballots that a format's own quorum counts.
@@ -99,8 +132,10 @@ pub struct Draft {
     pub is_reading_raw_amounts: bool,
     /// Ballots that the source marks as replaced or revoked.
     pub n_superseded: usize,
-    /// The place of the first ballot without a weight.
-    pub first_unweighted: Option<String>,
+    /// Whether notes have been given of which the first example is enough.
+    pub has_noted_copies: bool,
+    pub has_noted_commas: bool,
+    pub has_noted_pause: bool,
     pub notes: Vec<Problem>,
 }
 
@@ -111,22 +146,45 @@ pub fn normalised(name: &str) -> String {
 }
 
 /// Returns what all spellings of a name share, whatever their case and their Unicode form.
-fn identity(name: &str) -> String {
+pub fn identity(name: &str) -> String {
     if name.is_ascii() { name.to_ascii_lowercase() } else { name.nfkc().flat_map(char::to_lowercase).collect() }
 }
 
 impl Draft {
     /// Returns the proposal with this id, which is added if it is new.
     pub fn proposal(&mut self, id: &str) -> &mut ProposalDraft {
-        let position = self.proposal_positions.get(id).copied().unwrap_or_else(|| {
-            *self.proposal_positions.entry(identity(&normalised(id))).or_insert_with(|| {
-                let proposal = Proposal { id: normalised(id), ..Proposal::default() };
-                self.proposals.push(ProposalDraft { proposal, ..ProposalDraft::default() });
-                self.proposals.len() - 1
-            })
-        });
-        self.proposals[position].has_raw_amounts |= self.is_reading_raw_amounts;
+        let position = self.proposal_position(id);
         &mut self.proposals[position]
+    }
+
+    /// Returns the position of a proposal, which is added if it is new.
+    pub fn proposal_position(&mut self, id: &str) -> usize {
+        let position = match self.last_proposal.take() {
+            Some((last, position)) if last == id => self.last_proposal.insert((last, position)).1,
+            other => {
+                let known = self.proposal_positions.get(id).filter(|_| self.prefix.is_empty()).copied();
+                let position = known.unwrap_or_else(|| self.find_proposal(id));
+                let mut last = other.map(|(last, _)| last).unwrap_or_default();
+                id.clone_into(&mut last);
+                self.last_proposal.insert((last, position)).1
+            }
+        };
+        self.proposals[position].has_raw_amounts |= self.is_reading_raw_amounts;
+        position
+    }
+
+    fn find_proposal(&mut self, id: &str) -> usize {
+        let mut id = normalised(id);
+        id.insert_str(0, &self.prefix);
+        *self.proposal_positions.entry(identity(&id)).or_insert_with(|| {
+            self.proposals.push(ProposalDraft { proposal: Proposal { id, ..Proposal::default() }, ..ProposalDraft::default() });
+            self.proposals.len() - 1
+        })
+    }
+
+    /// Puts a text before the ids of proposals from now on.
+    pub fn set_prefix(&mut self, prefix: String) {
+        (self.prefix, self.last_proposal) = (prefix, None);
     }
 
     pub fn existing(&mut self, id: &str) -> Option<&mut ProposalDraft> {
@@ -140,26 +198,50 @@ impl Draft {
         draft
     }
 
-    /// Adds a ballot. Names that differ only in case are the same voter.
+    /// Adds a ballot.
     pub fn add(&mut self, row: &Row, cast: Cast) {
-        self.add_at(&|| row.place(), cast);
+        let position = self.position_of(row);
+        self.add_from(position, &|| row.place(), cast);
     }
 
-    /// Adds a ballot like [`Draft::add`], when its row is no longer at hand.
-    pub fn add_at(&mut self, place: &dyn Fn() -> String, Cast { proposal, voter, mark, weight, time }: Cast) {
-        let name = normalised(voter);
-        let voter = *self.voter_positions.entry(identity(&name)).or_insert_with(|| {
+    /// Adds a ballot like [`Draft::add`], when only the place of its row in the current table is at hand.
+    pub fn add_at(&mut self, place: &dyn Fn() -> String, cast: Cast) {
+        let number = place().rsplit(|c: char| !c.is_ascii_digit()).next().and_then(|digits| digits.parse().ok());
+        let position = self.sources.position(number.unwrap_or(0), place);
+        self.add_from(position, place, cast);
+    }
+
+    fn add_from(&mut self, position: u32, place: &dyn Fn() -> String, Cast { proposal, voter, mark, weight, time }: Cast) {
+        let entry = Entry { voter: self.voter(voter), mark: self.mark(mark, place), weight, time, position, other_cells: 0 };
+        self.proposal(proposal).entries.push(entry);
+    }
+
+    pub fn position_of(&mut self, row: &Row) -> u32 {
+        self.sources.position(row.number(), &|| row.place())
+    }
+
+    /// Returns the position of a voter, who is added if new. Names that differ only in case are the same voter.
+    pub fn voter(&mut self, name: &str) -> u32 {
+        let name = normalised(name);
+        *self.voter_positions.entry(identity(&name)).or_insert_with(|| {
             self.voters.push(name);
             self.voters.len() as u32 - 1
-        });
-        let mark = *self.mark_positions.entry(mark).or_insert_with_key(|mark| {
+        })
+    }
+
+    /// Adds a voter who stands for one secret ballot.
+    pub fn anonymous_voter(&mut self) -> u32 {
+        self.sources.current().has_anonymous = true;
+        self.n_anonymous += 1;
+        self.voter(&format!("{ANONYMOUS}ballot {}", self.n_anonymous))
+    }
+
+    /// Returns the position of a mark, which is added with its place if it is new.
+    pub fn mark(&mut self, mark: Mark, place: impl FnOnce() -> String) -> u32 {
+        *self.mark_positions.entry(mark).or_insert_with_key(|mark| {
             self.marks.push((mark.clone(), place()));
             self.marks.len() as u32 - 1
-        });
-        if weight.is_none() && self.first_unweighted.is_none() {
-            self.first_unweighted = Some(place());
-        }
-        self.proposal(proposal).entries.push(Entry { voter, mark, weight, time });
+        })
     }
 
     /// Adds a note once, however many files give rise to it.
@@ -182,10 +264,14 @@ impl Draft {
         given.unwrap_or(PROVISIONAL_DECIMALS)
     }
 
+    pub fn is_total(name: &str) -> bool {
+        let words = ["total", "totals", "subtotal", "grand total", "sum"];
+        words.iter().any(|word| word.eq_ignore_ascii_case(name.trim_end_matches(':')))
+    }
+
     /// Returns whether a name is that of a row or column of sums, and notes that it is skipped.
     pub fn skips_total(&mut self, file: &str, name: &str) -> bool {
-        let words = ["total", "totals", "subtotal", "grand total", "sum"];
-        let is_total = words.iter().any(|word| word.eq_ignore_ascii_case(name.trim_end_matches(':')));
+        let is_total = Draft::is_total(name);
         if is_total {
             self.note(file, &format!("skipping `{name}` as a total"), "if it is a member or a proposal, give it another name");
         }

@@ -1,9 +1,12 @@
 //! The file format of a mapping, which says what the columns and words of an export mean.
 
+use super::key::{Key, OWN};
+pub use super::values::{Condition, Selection, Setting, Words, is_same_value};
+use crate::record::Method;
 use crate::rule::Keys;
 use crate::settings;
 use folkmoot_model::scenario::{Document, Problems};
-use serde::{Deserialize, Deserializer, de::Error};
+use serde::Deserialize;
 use std::collections::BTreeMap;
 
 const HINT: &str = "`folkmoot help import` lists the keys of a mapping";
@@ -33,28 +36,62 @@ pub struct Mapping {
 }
 
 /// With `proposal`, `voter` and `choice` a table is long. Without `choice` it is wide: each row is a `voter` or a `proposal`, and the
-/// other columns hold the choices.
-#[derive(Default, Deserialize)]
+/// other columns hold the choices. What is not named is guessed from the headings.
+#[derive(Clone, Default, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct BallotColumns {
-    pub proposal: Option<String>,
-    pub voter: Option<String>,
+    pub proposal: Key,
+    pub voter: Key,
     pub choice: Option<String>,
     pub weight: Option<String>,
     pub time: Option<String>,
+    pub time_of_day: Option<String>,
+    /// The member for whom a proxy casts the ballot; empty for the voter's own.
+    pub on_behalf_of: Option<String>,
+    #[serde(skip)]
+    pub is_proxy_guessed: bool,
+    /// The names that stand for a secret ballot.
+    pub anonymous: Selection,
+    pub repeats: Option<Repeats>,
+    /// What a row gives to its option, in a table with a row for each mark.
+    pub rank: Option<String>,
+    pub score: Option<String>,
+    /// The proposals that choose among options.
+    pub polls: Selection,
+    /// What stands between the options of a list; empty if no cell is one.
+    pub separator: Option<String>,
+    /// Whether lists are rankings rather than approvals.
+    pub ranked: Option<bool>,
     /// A ballot is yes if its choice equals this column, and no if not.
     pub agrees_with: Option<String>,
     /// The headings of a wide table's choices; `*` is any text, and `{}` the name.
     pub columns: Option<String>,
     /// Rows and columns of a wide table that hold no choices.
     pub ignore: Words,
+    /// Those that do, although their names or numbers suggest otherwise.
+    pub keep: Words,
     pub decimals: Option<u32>,
 }
 
-#[derive(Default, Deserialize)]
-#[serde(deny_unknown_fields)]
+/// What several rows of one voter on one proposal are.
+#[derive(Clone, Copy, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Repeats {
+    /// The last counts, by time and then by position.
+    Last,
+    /// Each is a ballot of its own.
+    Separate,
+    /// Each is one option of the same ballot.
+    Marks,
+}
+
+#[derive(Clone, Default, Deserialize)]
+#[serde(deny_unknown_fields, default)]
 pub struct ProposalColumns {
-    pub proposal: String,
+    pub proposal: Key,
+    /// The column that gives `{day}`.
+    #[serde(skip)]
+    pub day: Option<String>,
     pub opens: Option<String>,
     pub closes: Option<String>,
     /// Seconds from opening to closing.
@@ -65,41 +102,39 @@ pub struct ProposalColumns {
     pub electorate: Option<String>,
     pub stated_yes: Option<String>,
     pub stated_no: Option<String>,
+    pub stated_abstain: Option<String>,
+    pub stated_winner: Option<String>,
     pub stated_weight: Option<String>,
     pub stated_ballots: Option<String>,
     pub outcome: Option<String>,
     /// Kinds that a condition gives, in place of the column `kind`.
-    #[serde(default)]
     pub kinds: BTreeMap<String, Condition>,
     /// The proposals that choose among options.
     pub polls: Option<Condition>,
+    pub method: Option<Setting<Method>>,
+    pub seats: Option<Setting<u32>>,
     /// The proposals whose vote has not ended, whatever their `outcome`.
     pub open: Option<Condition>,
     pub decimals: Option<u32>,
 }
 
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
+#[derive(Clone, Default, Deserialize)]
+#[serde(deny_unknown_fields, default)]
 pub struct HolderColumns {
-    pub voter: String,
+    pub voter: Key,
     pub weight: Option<String>,
+    pub repeats: Option<HolderRepeats>,
+    /// Whether each holder has one vote, whatever the register says they hold.
+    pub count_heads: bool,
     pub decimals: Option<u32>,
 }
 
-/// Holds for the rows whose `column` is one of the words in `is`, or none of those in `is_not`.
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Condition {
-    pub column: String,
-    is: Option<Words>,
-    is_not: Option<Words>,
-}
-
-impl Condition {
-    pub fn holds(&self, cell: &str) -> bool {
-        self.is.as_ref().is_none_or(|words| words.contains(cell))
-            && !self.is_not.as_ref().is_some_and(|words| words.contains(cell))
-    }
+/// What becomes of several rows of one holder.
+#[derive(Clone, Copy, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum HolderRepeats {
+    Add,
+    Last,
 }
 
 #[derive(Default, Deserialize)]
@@ -122,39 +157,25 @@ pub struct OutcomeWords {
     pub unknown: Words,
 }
 
-/// One word or a list, in lower case. A file may write numbers and booleans without quotes.
-#[derive(Default)]
-pub struct Words(pub Vec<String>);
-
-impl Words {
-    /// Returns whether a cell is one of the words, in any case; `1.0` is the same as `1`.
-    pub fn contains(&self, cell: &str) -> bool {
-        !self.0.is_empty() && self.0.iter().any(|word| is_same_value(word, cell))
-    }
-}
-
-pub fn is_same_value(one: &str, other: &str) -> bool {
-    let number = |text: &str| text.replace(',', ".").parse::<f64>().ok().filter(|number| number.abs() < 1e15);
-    one.to_lowercase() == other.to_lowercase() || number(one).is_some_and(|one| number(other) == Some(one))
-}
-
-impl<'de> Deserialize<'de> for Words {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Words, D::Error> {
-        let word = |value| match value {
-            toml::Value::String(word) => Ok(word.trim().to_lowercase()),
-            toml::Value::Array(_) | toml::Value::Table(_) => {
-                Err(D::Error::custom("expected a word or a list of words, found a table"))
-            }
-            other => Ok(other.to_string()),
-        };
-        match toml::Value::deserialize(deserializer)? {
-            toml::Value::Array(values) => values.into_iter().map(word).collect::<Result<_, _>>().map(Words),
-            value => word(value).map(|word| Words(vec![word])),
-        }
-    }
-}
-
 impl Mapping {
+    /// Returns whether ballots are looked for only in tables with the columns that it names.
+    pub fn names_ballot_columns(&self) -> bool {
+        self.ballots.as_ref().is_some_and(BallotColumns::names_columns)
+    }
+
+    pub fn repeats(&self) -> Option<Repeats> {
+        let Some(ballots) = &self.ballots else { return self.is_stored.then_some(Repeats::Last) };
+        ballots.repeats.or((ballots.rank.is_some() || ballots.score.is_some()).then_some(Repeats::Marks))
+    }
+
+    pub fn separator(&self) -> Option<&str> {
+        self.ballots.as_ref()?.separator.as_deref()
+    }
+
+    pub fn has_ranked_lists(&self) -> bool {
+        self.ballots.as_ref().and_then(|ballots| ballots.ranked).unwrap_or(self.separator() == Some(">"))
+    }
+
     pub fn parse(name: &str, text: &str) -> Result<Mapping, Problems> {
         let mapping: Mapping = settings::parse(name, text, HINT)?;
         let (document, faults) = (Document::parse(name, text)?, mapping.faults());
@@ -178,16 +199,18 @@ impl Mapping {
         if let Some(found) = self.decimal_mark.filter(|mark| !".,".contains(*mark)) {
             fault("decimal_mark", &format!("expected `.` or `,`, found `{found}`"), "give the mark before the decimals");
         }
-        if let Some(BallotColumns { proposal, voter, choice, columns, .. }) = &self.ballots {
-            let is_wide = choice.is_none() && proposal.is_some() != voter.is_some();
-            if !is_wide && (choice.is_none() || voter.is_none()) {
-                let hint =
-                    "a table with a row per ballot needs all three; one with a row per voter or proposal needs only that column";
-                fault("ballots", "expected `proposal`, `voter` and `choice`, or one of the first two, found other keys", hint);
-            } else if let Some(found) = columns.as_ref().filter(|pattern| !is_wide || pattern.matches("{}").count() != 1) {
-                let hint = "`{}` stands for the name and `*` for any text, as in `\"Motion {}\"`; a wide table has no `choice`";
-                fault("ballots.columns", &format!("expected a wide table's pattern with one `{{}}`, found `{found}`"), hint);
+        if let Some(ballots) = &self.ballots {
+            ballots.find_faults(&mut fault);
+        }
+        match self.proposals.as_ref().map(|table| (&table.method, &table.seats)) {
+            Some((_, Some(Setting::Value(0)))) => {
+                fault("proposals.seats", "expected seats from 1, found 0", "leave it out for one")
             }
+            Some((Some(Setting::Value(Method::Greedy | Method::EqualShares)), _)) => {
+                let hint = "a table has no costs: import a participatory budget as a Pabulib file";
+                fault("proposals.method", "expected a method without a budget, found one that needs it", hint);
+            }
+            _ => {}
         }
         let ChoiceWords { yes, no, abstain, absent, not_a_member } = &self.words;
         let OutcomeWords { passed, failed, open, cancelled, unknown } = &self.outcomes;
@@ -200,5 +223,27 @@ impl Mapping {
             }
         }
         faults
+    }
+}
+
+impl BallotColumns {
+    fn find_faults(&self, fault: &mut dyn FnMut(&str, &str, &'static str)) {
+        let is_wide = self.choice.is_none() && (self.voter.is_whole() || self.anonymous.is_all()) != self.proposal.is_whole();
+        if let Some(found) = self.columns.as_ref().filter(|pattern| !is_wide || pattern.matches(OWN).count() != 1) {
+            let hint = "`{}` stands for the name and `*` for any text, as in `\"Motion {}\"`; a wide table has no `choice`";
+            fault("ballots.columns", &format!("expected a wide table's pattern with one `{{}}`, found `{found}`"), hint);
+        }
+        let has_values = self.rank.is_some() || self.score.is_some();
+        if self.rank.is_some() && self.score.is_some() {
+            fault("ballots.score", "expected `rank` or `score`, found both", "remove one");
+        } else if has_values && self.repeats.is_some_and(|repeats| repeats != Repeats::Marks) {
+            fault("ballots.repeats", "expected `marks` beside `rank` or `score`, found another word", "remove `repeats`");
+        } else if self.anonymous.is_all() && (has_values || self.repeats == Some(Repeats::Marks)) {
+            let hint = "name the column that numbers the ballots as `voter`";
+            fault("ballots.anonymous", "expected something that joins the marks of a ballot, found anonymous rows", hint);
+        }
+        if self.ranked.is_some() && self.separator.is_none() {
+            fault("ballots.ranked", "expected a `separator` beside `ranked`, found none", "add `separator = \",\"`");
+        }
     }
 }

@@ -9,10 +9,17 @@ mod checks;
 mod choices;
 mod draft;
 mod formats;
+mod key;
 mod mapping;
+mod options;
+mod readings;
+mod repeats;
+mod reused_ids;
 mod sheets;
+mod source;
 mod spreadsheet;
 mod summary;
+mod values;
 mod words;
 
 pub(crate) use summary::Dropped;
@@ -26,7 +33,8 @@ use crate::{invalid, settings};
 use draft::Draft;
 use folkmoot_model::input::{Limit, decode};
 use folkmoot_model::scenario::{Problem, Problems, Severity, nearest_or_all};
-use mapping::{BallotColumns, HolderColumns, Mapping, ProposalColumns};
+use mapping::Mapping;
+use spreadsheet::mapped_headings;
 use std::path::{Path, PathBuf};
 
 /// The extensions of the files that are read from a folder.
@@ -205,6 +213,7 @@ fn files_in(folder: &Path, depth: usize) -> Result<Vec<PathBuf>, Problems> {
 
 /// Adds a file to the draft. Returns why it is of no use, if it is readable but foreign.
 fn read_file(file: &str, bytes: Vec<u8>, mapping: &Mapping, draft: &mut Draft) -> Result<Option<Problem>, Problems> {
+    draft.sources.begin(file);
     let mapped = mapped_headings(mapping).concat();
     let score = |cell: &str| match mapped.iter().any(|heading| heading.to_lowercase() == cell.to_lowercase()) {
         true => 10,
@@ -221,68 +230,40 @@ fn read_file(file: &str, bytes: Vec<u8>, mapping: &Mapping, draft: &mut Draft) -
 
 /// Adds the tables of a file or sheet to the draft. Returns why they are of no use, if none is known.
 fn read_tables(file: &str, tables: &[Table], mapping: &Mapping, draft: &mut Draft) -> Result<Option<Problem>, Problems> {
-    if mapping.ballots.is_none() && formats::read_loomio_poll(tables, mapping, draft)? {
+    draft.sources.begin(file);
+    if read_export(file, mapping, draft, &|draft| formats::read_loomio_poll(tables, mapping, draft))? {
         return Ok(None);
     }
     let mut is_known = false;
     for table in tables {
-        is_known |= read_mapped(table, mapping, draft)? || mapping.ballots.is_none() && read_unmapped(table, mapping, draft)?;
+        is_known |= read_table(table, mapping, draft)?;
     }
     let widest = tables.iter().max_by_key(|table| table.columns.len());
     Ok((!is_known && !widest.is_some_and(Table::is_empty_list)).then(|| foreign(file, widest, mapping)))
 }
 
-/// Returns the headings that each table of the mapping names.
-fn mapped_headings(mapping: &Mapping) -> Vec<Vec<&str>> {
-    let ballots = mapping.ballots.iter().map(BallotColumns::headings);
-    ballots
-        .chain(mapping.proposals.iter().map(ProposalColumns::headings))
-        .chain(mapping.holders.iter().map(HolderColumns::headings))
-        .collect()
+/// Reads a table as the mapping says, or else as its headings show, and returns whether either does.
+fn read_table(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Result<bool, Problems> {
+    draft.sources.begin(table.file);
+    Ok(spreadsheet::read_mapped(table, mapping, draft)?
+        || read_export(table.file, mapping, draft, &|draft| formats::read(table, mapping, draft))?
+        || spreadsheet::read_guessed(table, mapping, draft)?)
 }
 
-/// Reads a table as whatever the mapping has all the columns of, and returns whether there is such a thing.
-fn read_mapped(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Result<bool, Problems> {
-    let has_all = |headings: Vec<&str>| headings.iter().all(|heading| table.column(heading).is_some());
-    let ballots = mapping.ballots.as_ref().filter(|columns| has_all(columns.headings()));
-    // A table of ballots describes their proposals too only if it names them in the same column.
-    let is_consistent =
-        |columns: &ProposalColumns| ballots.is_none_or(|ballots| ballots.proposal.as_ref() == Some(&columns.proposal));
-    let proposals = mapping.proposals.as_ref().filter(|columns| has_all(columns.headings()) && is_consistent(columns));
-    let holders =
-        mapping.holders.as_ref().filter(|columns| has_all(columns.headings()) && ballots.is_none() && proposals.is_none());
-    proposals.map_or(Ok(()), |columns| spreadsheet::read_proposals(table, columns, mapping, draft))?;
-    holders.map_or(Ok(()), |columns| spreadsheet::read_holders(table, columns, mapping, draft))?;
-    if let Some(columns) = ballots {
-        spreadsheet::read_ballots(table, columns, mapping, draft)?;
-        draft.formats.insert(spreadsheet::FORMAT);
-    }
-    Ok(ballots.is_some() || proposals.is_some() || holders.is_some())
-}
-
-/// Reads a table whose headings show what it is, and returns whether they do.
-fn read_unmapped(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Result<bool, Problems> {
-    if formats::read(table, mapping, draft)? {
-        return Ok(true);
-    } else if let Some(columns) = BallotColumns::guess(table) {
-        spreadsheet::read_ballots(table, &columns, mapping, draft)?;
-        draft.formats.insert(spreadsheet::FORMAT);
-        let proposals = columns.proposal.as_deref().and_then(|id| ProposalColumns::guess(table, id));
-        proposals.iter().try_for_each(|columns| spreadsheet::read_proposals(table, columns, mapping, draft))?;
-        let read = [columns.headings(), proposals.iter().flat_map(ProposalColumns::headings).collect()].concat();
-        let unread = table.columns.iter().filter(|heading| !read.contains(&heading.as_str()));
-        if let (None, unread @ [_, ..]) = (&columns.weight, &Vec::from_iter(unread.map(String::as_str))[..]) {
-            let message = format!("counting one vote per ballot, and ignoring `{}`", unread.join("`, `"));
-            draft.note(table.file, &message, "if a column holds weights, call it `weight` or name it in a mapping");
-        }
-    } else if let Some(columns) = ProposalColumns::guess(table, "proposal").filter(|_| table.column("voter").is_none()) {
-        spreadsheet::read_proposals(table, &columns, mapping, draft)?;
-    } else if let Some(columns) = HolderColumns::guess(table) {
-        spreadsheet::read_holders(table, &columns, mapping, draft)?;
-    } else {
+/// Reads an export of a known format, unless the mapping names other columns. It may still put the file or folder before the ids.
+fn read_export(
+    file: &str,
+    mapping: &Mapping,
+    draft: &mut Draft,
+    read: &dyn Fn(&mut Draft) -> Result<bool, Problems>,
+) -> Result<bool, Problems> {
+    if mapping.names_ballot_columns() {
         return Ok(false);
     }
-    Ok(true)
+    draft.set_prefix(mapping.ballots.as_ref().map(|ballots| ballots.proposal.prefix(file)).unwrap_or_default());
+    let is_read = read(draft);
+    draft.set_prefix(String::new());
+    is_read
 }
 
 /// Explains why a file was not read: the column of the mapping that it lacks, or the columns that it has instead of known ones.
@@ -305,6 +286,10 @@ fn foreign(file: &str, table: Option<&Table>, mapping: &Mapping) -> Problem {
             Problem::of_file(file, format!("expected the column `{missing}` of the mapping, found {found}"))
                 .hint(hint.unwrap_or("correct the mapping, or leave out this file".to_owned()))
         }
+        None if mapping.names_ballot_columns() => Problem::of_file(file, format!("expected a column of choices, found {found}"))
+            .hint(
+                "name `proposal`, `voter` and `choice` under `[ballots]`; in a wide table, `keep` lists columns that are motions",
+            ),
         None => Problem::of_file(file, format!("expected an export of Snapshot, a Governor, Tally or Loomio, found {found}"))
             .hint("name the columns `proposal`, `voter` and `choice`, or describe them with `--map`: see `folkmoot help import`"),
     }

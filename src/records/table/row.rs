@@ -69,6 +69,11 @@ impl Row<'_> {
         (!MISSING.iter().any(|word| word.eq_ignore_ascii_case(text))).then_some((column?, text))
     }
 
+    /// Returns the number with which [`Row::place`] ends.
+    pub fn number(&self) -> usize {
+        self.number
+    }
+
     /// Names the file and the row.
     pub fn place(&self) -> String {
         match self.table.body {

@@ -1,5 +1,7 @@
 //! Imports and counts invented records through the library.
 
+mod home_made;
+mod identity;
 mod loomio;
 mod polls;
 mod snapshot;

@@ -1,0 +1,177 @@
+//! Reads the cells of a home-made poll as options: by number or label, singly or in lists. A cell that may be a list is never taken for
+//! a new option in silence.
+
+use super::draft::identity;
+use super::mapping::Mapping;
+use super::source::line;
+use super::words::Meaning;
+use crate::ballot::{Answer, Choice};
+use crate::table::parse_list;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The most options that a poll may have.
+pub const MAX_OPTIONS: usize = 1000;
+
+/// Signs between the items of a list that labels hardly contain.
+const CLEAR_SEPARATORS: [&str; 4] = [";", "|", ">", "\n"];
+
+/// Signs and words that labels contain too.
+const OTHER_SEPARATORS: [&str; 5] = ["+", "/", " and ", "&", " "];
+
+pub const SPOILT_HINT: &str = "correct it, or write `invalid` for a spoilt ballot";
+
+/// Why a cell cannot be read: what was expected, and a hint.
+pub struct Fault {
+    pub expected: String,
+    pub hint: String,
+}
+
+fn fault<T>(expected: impl Into<String>, hint: impl Into<String>) -> Result<T, Fault> {
+    Err(Fault { expected: expected.into(), hint: hint.into() })
+}
+
+/// Reads a whole number, also as pandas writes it.
+fn number(text: &str) -> Option<usize> {
+    text.strip_suffix(".0").unwrap_or(text).parse().ok()
+}
+
+/// Returns whether a text is a list, a ranking or a split of options, as a record writes them.
+pub fn names_several_options(text: &str) -> bool {
+    text.contains(['+', '>', '=', ':']) && Choice::parse_options(text).is_some()
+}
+
+fn split<'t>(text: &'t str, separator: &'t str) -> impl Iterator<Item = &'t str> {
+    text.split(separator).map(str::trim).filter(|item| !item.is_empty())
+}
+
+/// Returns the items of a cell by the mapping's separator.
+pub fn items(text: &str, mapping: &Mapping) -> Vec<String> {
+    match mapping.separator().filter(|separator| !separator.is_empty()) {
+        Some(_) if text == "[]" || text.starts_with('[') && !parse_list(text).is_empty() => parse_list(text),
+        Some(separator) => split(text, separator).map(str::to_owned).collect(),
+        None => vec![text.to_owned()],
+    }
+}
+
+/// The options of one poll.
+pub struct Options<'m> {
+    pub labels: Vec<String>,
+    by_label: BTreeMap<String, u32>,
+    /// Whether a table of proposals gave the labels, so that ballots add none.
+    is_declared: bool,
+    /// Whether a number is an option's position, rather than its label.
+    is_numbered: bool,
+    /// All cells and declared labels.
+    singles: BTreeSet<String>,
+    /// In how many different cells each item between commas occurs.
+    n_cells: BTreeMap<String, usize>,
+    /// A cell with commas that was read as one option, and might be a list.
+    pub doubtful: Option<String>,
+    mapping: &'m Mapping,
+}
+
+impl<'m> Options<'m> {
+    /// Decides from all the different cells of a poll what their numbers mean.
+    pub fn new(labels: Vec<String>, cells: &[&str], mapping: &'m Mapping) -> Options<'m> {
+        let by_label = BTreeMap::from_iter(labels.iter().enumerate().rev().map(|(at, label)| (identity(label), at as u32 + 1)));
+        let all = Vec::from_iter(cells.iter().flat_map(|cell| items(cell, mapping)));
+        let is_within = |item: &String, most: usize| number(item).is_some_and(|number| (1..=most).contains(&number));
+        let is_numbered = if labels.is_empty() {
+            let is_clock = |item: &String| item.len() > 3 && chrono::NaiveTime::parse_from_str(item, "%H:%M").is_ok();
+            let has_formula = all.iter().any(|item| names_several_options(item) && !is_clock(item));
+            has_formula || all.iter().all(|item| is_within(item, MAX_OPTIONS))
+        } else {
+            let numbers = || all.iter().filter(|item| number(item).is_some());
+            numbers().all(|item| is_within(item, labels.len())) || numbers().any(|item| !by_label.contains_key(item))
+        };
+        let cells = BTreeSet::from_iter(cells.iter().map(|cell| identity(cell)));
+        let mut n_cells = BTreeMap::new();
+        for item in cells.iter().flat_map(|cell| split(cell, ",")) {
+            *n_cells.entry(item.to_owned()).or_default() += 1;
+        }
+        let singles = cells.into_iter().chain(by_label.keys().cloned()).collect();
+        Options { is_declared: !labels.is_empty(), labels, by_label, is_numbered, singles, n_cells, doubtful: None, mapping }
+    }
+
+    pub fn read(&mut self, text: &str) -> Result<Choice, Fault> {
+        let is_label = self.is_declared && self.by_label.contains_key(&identity(text));
+        let items = if is_label { vec![text.to_owned()] } else { items(text, self.mapping) };
+        let choice = match (&items[..], Choice::parse_options(text)) {
+            ([], _) => Choice::Invalid,
+            ([_], Some(formula)) if self.is_numbered && !is_label && names_several_options(text) => formula,
+            ([item], _) => Choice::Approved(vec![self.option(item)?]),
+            (several, _) => {
+                let options = several.iter().map(|item| self.option(item)).collect::<Result<_, _>>()?;
+                if self.mapping.has_ranked_lists() { Choice::Ranked(options) } else { Choice::Approved(options) }
+            }
+        };
+        check(&choice, if self.is_declared { self.labels.len() } else { MAX_OPTIONS })?;
+        Ok(choice)
+    }
+
+    /// Returns the option that a number or label names. Unless they are declared, a new label is a new option.
+    pub fn option(&mut self, text: &str) -> Result<u32, Fault> {
+        let most = if self.is_declared { self.labels.len() } else { MAX_OPTIONS };
+        let position = number(text).filter(|number| self.is_numbered && (1..=most).contains(number));
+        if let Some(option) = position.map(|number| number as u32).or_else(|| self.by_label.get(&identity(text)).copied()) {
+            return Ok(option);
+        } else if let Some(separator) = self.separator_in(text) {
+            return fault("one option", list_hint(separator));
+        }
+        let is_abstention = self.mapping.words.known(text) == Some(Meaning::Cast(Answer::Abstain));
+        if self.is_declared && !is_abstention {
+            return fault(format!("one of the {most} options"), "correct it, or add it to the proposal's options");
+        } else if self.is_numbered && !self.is_declared {
+            let hint = "correct it, or give the poll's labels in a column `options` of the table of proposals";
+            return fault(format!("the number of an option from 1 to {MAX_OPTIONS}, as on the other ballots"), hint);
+        } else if self.labels.len() >= MAX_OPTIONS {
+            return fault(format!("at most {MAX_OPTIONS} options"), "check that the column holds choices, and not comments");
+        }
+        if text.contains(',') && self.mapping.separator().is_none() {
+            self.doubtful.get_or_insert_with(|| text.to_owned());
+        }
+        self.labels.push(text.to_owned());
+        self.by_label.insert(identity(text), self.labels.len() as u32);
+        Ok(self.labels.len() as u32)
+    }
+
+    /// Returns what stands between the items of a cell that seems to be a list, unless the mapping has said how lists are written.
+    fn separator_in(&self, text: &str) -> Option<&'static str> {
+        if self.mapping.separator().is_some() {
+            return None;
+        }
+        let text = identity(text);
+        let is_list = |separator: &&str| split(&text, separator).count() > 1;
+        let is_number = |item: &str| number(item).is_some();
+        let recurs = |item: &str| self.singles.contains(item) || self.n_cells.get(item).is_some_and(|n_cells| *n_cells > 1);
+        let is_json = text.starts_with('[') && !parse_list(&text).is_empty();
+        let has_commas = is_json || is_list(&",") && (split(&text, ",").any(recurs) || split(&text, ",").all(is_number));
+        let is_of_options = |separator: &&str| {
+            let is_single = |item: &str| self.singles.contains(item);
+            let has_single = *separator == "+" && split(&text, separator).any(is_single);
+            has_single || split(&text, separator).all(|item| is_single(item) || *separator == " " && is_number(item))
+        };
+        let other = || OTHER_SEPARATORS.into_iter().filter(is_list).find(is_of_options);
+        CLEAR_SEPARATORS.into_iter().find(is_list).or(has_commas.then_some(",")).or_else(other)
+    }
+}
+
+/// Says how a mapping settles whether cells are lists.
+pub fn list_hint(separator: &str) -> String {
+    let meaning = if separator == ">" { "a ranking" } else { "a list of approvals, and `ranked = true` beside it as a ranking" };
+    let key = line("separator", [separator]);
+    format!("under `[ballots]` in a mapping, {key} reads it as {meaning}; `separator = \"\"` reads it as one option")
+}
+
+/// Refuses a choice that has an option twice, or one beyond the last.
+pub fn check(choice: &Choice, n_options: usize) -> Result<(), Fault> {
+    let mut options = choice.options();
+    options.sort_unstable();
+    if options.windows(2).any(|pair| pair[0] == pair[1]) {
+        fault("each option once", SPOILT_HINT)
+    } else if options.last().is_some_and(|last| *last as usize > n_options) {
+        fault(format!("options from 1 to {n_options}"), SPOILT_HINT)
+    } else {
+        Ok(())
+    }
+}

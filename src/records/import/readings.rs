@@ -1,0 +1,168 @@
+//! Reads all marks of a proposal. What is not understood in a home-made table is an error with its row.
+
+use super::choices::{self, Reading};
+use super::draft::{Draft, Mark, ProposalDraft};
+use super::mapping::{Mapping, Repeats};
+use super::options::{self, Fault, MAX_OPTIONS, Options, list_hint, names_several_options};
+use super::words::Meaning;
+use crate::ballot::{Answer, Choice};
+use crate::record::Proposal;
+use folkmoot_model::scenario::Problem;
+use std::collections::BTreeMap;
+
+/// What each mark of a proposal says.
+pub type Readings = BTreeMap<u32, Reading>;
+
+/// Errors that are reported at once.
+pub const MAX_PROBLEMS: usize = 10;
+
+/// The words for a ballot that is cast, but for nothing.
+const INVALID: [&str; 3] = ["invalid", "spoilt", "spoiled"];
+
+/// A mark, with the position of its first row on a proposal.
+struct Seen<'d> {
+    number: u32,
+    mark: &'d (Mark, String),
+    position: u32,
+    /// Its text, if a home-made table has it.
+    cell: Option<&'d str>,
+}
+
+/// The meanings of a proposal's marks, and of its options if they are yes and no.
+pub struct Meanings {
+    pub readings: Readings,
+    pub answers: Option<Vec<Answer>>,
+}
+
+pub fn read(listed: &mut ProposalDraft, mapping: &Mapping, draft: &mut Draft) -> Result<Meanings, Vec<Problem>> {
+    let (mut readings, mut problems) = (Readings::new(), Vec::new());
+    let seen = first_rows(listed, draft);
+    let proposal = &mut listed.proposal;
+    proposal.is_poll |= shows_poll(proposal, &seen, mapping);
+    let answers = mapping.words.answers_of(&proposal.options).filter(|_| !proposal.is_poll);
+    let cells = Vec::from_iter(seen.iter().filter_map(|seen| seen.cell).filter(|cell| plain_reading(cell, mapping).is_none()));
+    let mut poll = (proposal.is_poll && !cells.is_empty()).then(|| Options::new(proposal.options.clone(), &cells, mapping));
+    for seen in &seen {
+        let reading = match (seen.cell, &mut poll) {
+            (Some(cell), poll) => read_cell(cell, seen, poll.as_mut(), proposal, answers.as_deref(), mapping).map_err(|fault| {
+                let message = format!("expected {} on `{}`, found `{cell}`", fault.expected, proposal.id);
+                Box::new(Problem::of_file("", message).hint(fault.hint))
+            }),
+            (None, _) => choices::read(seen.mark, proposal, answers.as_deref(), mapping),
+        };
+        match reading {
+            Ok(reading) => drop(readings.insert(seen.number, reading)),
+            Err(_) if proposal.unsupported.is_some() => drop(readings.insert(seen.number, Reading::Cast(Choice::Unknown))),
+            Err(problem) => problems.push(Problem { file: draft.sources.place(seen.position), ..*problem }),
+        }
+        if problems.len() >= MAX_PROBLEMS || proposal.options.len() > MAX_OPTIONS && !mapping.is_stored {
+            break;
+        }
+    }
+    problems.extend(find_stray_option(&seen, &readings, draft));
+    let place = seen.first().map_or_else(|| proposal.id.clone(), |first| draft.sources.of(first.position).file.clone());
+    let n_options = proposal.options.len();
+    if n_options > MAX_OPTIONS && !mapping.is_stored && !seen.is_empty() {
+        let message = format!("expected at most {MAX_OPTIONS} options on `{}`, found more", proposal.id);
+        problems.push(Problem::of_file(&place, message).hint("leave out this poll"));
+    }
+    if !listed.winners.is_empty() {
+        let mut options = poll.take().unwrap_or_else(|| Options::new(proposal.options.clone(), &[], mapping));
+        let winners = listed.winners.iter().map(|winner| options.option(winner).map_err(|fault| (winner, fault)));
+        match winners.collect() {
+            Ok(winners) => proposal.stated_winners = winners,
+            Err((winner, Fault { expected, hint })) => {
+                let message = format!("expected {expected} as the winner of `{}`, found `{winner}`", proposal.id);
+                problems.push(Problem::of_file(listed.listed_at.as_deref().unwrap_or(&place), message).hint(hint));
+            }
+        }
+        poll = Some(options);
+    }
+    if let Some(Options { labels, doubtful, .. }) = poll {
+        proposal.options = labels;
+        if let Some(cell) = doubtful.filter(|_| !std::mem::replace(&mut draft.has_noted_commas, true)) {
+            draft.warn(&place, &format!("reading cells with commas, such as `{cell}`, as one option each"), &list_hint(","));
+        }
+    }
+    if problems.is_empty() { Ok(Meanings { readings, answers }) } else { Err(problems) }
+}
+
+/// Returns the different marks of a proposal, in the order of their rows.
+fn first_rows<'d>(listed: &ProposalDraft, draft: &'d Draft) -> Vec<Seen<'d>> {
+    let mut numbers = std::collections::BTreeSet::new();
+    let firsts = listed.entries.iter().filter(|entry| numbers.insert(entry.mark));
+    let seen = firsts.map(|entry| {
+        let mark = &draft.marks[entry.mark as usize];
+        let text = if let Mark::Text(text) | Mark::Valued(text, _) = &mark.0 { Some(text.as_str()) } else { None };
+        let cell = text.filter(|_| draft.sources.of(entry.position).layout.is_some());
+        Seen { number: entry.mark, mark, position: entry.position, cell }
+    });
+    seen.collect()
+}
+
+/// Returns whether the mapping or the marks show that a proposal chooses among options.
+fn shows_poll(proposal: &Proposal, seen: &[Seen], mapping: &Mapping) -> bool {
+    let is_named = mapping.ballots.as_ref().is_some_and(|ballots| ballots.polls.is_all() || ballots.polls.contains(&proposal.id));
+    let has_several = |seen: &Seen| match &seen.mark.0 {
+        Mark::Text(text) => names_several_options(text) || seen.cell.is_some() && options::items(text, mapping).len() > 1,
+        Mark::Valued(text, _) => mapping.words.known(text).is_none(),
+        _ => false,
+    };
+    let cells = || seen.iter().filter_map(|seen| seen.cell).filter(|cell| plain_reading(cell, mapping).is_none());
+    let is_answer = |cell| matches!(mapping.words.known(cell), Some(Meaning::Cast(Answer::Yes | Answer::No)));
+    let has_options = !proposal.options.is_empty() || mapping.repeats() == Some(Repeats::Marks);
+    let is_yes_or_no = || cells().any(is_answer) || mapping.words.answers_of(&proposal.options).is_some();
+    let is_of_options = has_options && cells().any(|cell| mapping.words.known(cell).is_none()) && !is_yes_or_no();
+    let is_label = |text: &str| proposal.options.iter().any(|label| label == text);
+    is_named || is_of_options || seen.iter().any(|seen| has_several(seen) && !seen.cell.is_some_and(is_label))
+}
+
+/// Reads the words that mean the same on every proposal.
+fn plain_reading(cell: &str, mapping: &Mapping) -> Option<Reading> {
+    match mapping.words.known(cell) {
+        Some(Meaning::Cast(_)) => None,
+        Some(meaning) => Some(meaning.into()),
+        None => INVALID.iter().any(|word| word.eq_ignore_ascii_case(cell)).then_some(Reading::Cast(Choice::Invalid)),
+    }
+}
+
+fn read_cell(
+    cell: &str,
+    seen: &Seen,
+    poll: Option<&mut Options>,
+    proposal: &mut Proposal,
+    answers: Option<&[Answer]>,
+    mapping: &Mapping,
+) -> Result<Reading, Fault> {
+    let is_label = || proposal.options.iter().any(|label| label.eq_ignore_ascii_case(cell));
+    match (plain_reading(cell, mapping), poll, &seen.mark.0) {
+        (Some(reading), ..) if !matches!(reading, Reading::Cast(_)) || !is_label() => return Ok(reading),
+        (_, Some(poll), Mark::Valued(_, value)) => {
+            return Ok(Reading::Cast(Choice::Points(vec![(poll.option(cell)?, value.votes())])));
+        }
+        (_, Some(poll), _) => return poll.read(cell).map(Reading::Cast),
+        _ => {}
+    }
+    let n_options = if proposal.options.is_empty() { MAX_OPTIONS } else { proposal.options.len() };
+    let hint = "list it under `[words]` in the mapping, as `yes`, `no`, `abstain`, `absent` or `not_a_member`; under `[ballots]`, \
+                `polls = true` reads words as options, and `ignore` skips rows and columns of a wide table";
+    match choices::read_text(cell, proposal, answers, mapping) {
+        None => Err(Fault { expected: "a known choice".to_owned(), hint: hint.to_owned() }),
+        Some(Reading::Cast(Choice::Unknown)) => {
+            Err(Fault { expected: format!("options from 1 to {n_options}"), hint: options::SPOILT_HINT.to_owned() })
+        }
+        Some(Reading::Cast(choice)) => options::check(&choice, n_options).map(|()| Reading::Cast(choice)),
+        Some(other) => Ok(other),
+    }
+}
+
+/// Finds a choice among options on a proposal whose other ballots say yes or no.
+fn find_stray_option(seen: &[Seen], readings: &Readings, draft: &Draft) -> Option<Problem> {
+    let choice = |seen: &Seen| if let Reading::Cast(choice) = readings.get(&seen.number)? { Some(choice) } else { None };
+    seen.iter().find_map(|seen| choice(seen)?.answer())?;
+    let (seen, stray) =
+        seen.iter().filter_map(|seen| Some((seen, choice(seen)?))).find(|(_, stray)| !stray.options().is_empty())?;
+    let message = format!("expected yes, no or abstain like the proposal's other ballots, found `{stray}`");
+    let hint = "correct it, or list it under `[words]` in a mapping";
+    Some(Problem::of_file(&draft.sources.place(seen.position), message).hint(hint))
+}

@@ -1,0 +1,92 @@
+//! Remembers the table and row of each ballot, so that a refusal can name both rows and the lines of a mapping that settle it.
+
+use super::key::{FILE, FOLDER, OWN, PATH, text_of_token};
+
+/// A table that was read.
+#[derive(Default)]
+pub struct Source {
+    pub file: String,
+    /// The position before its first row.
+    start: u32,
+    /// A row's place without its number.
+    place: String,
+    /// How it was read, if it is home-made.
+    pub layout: Option<Layout>,
+    pub has_anonymous: bool,
+}
+
+/// The columns of a home-made table, as a mapping would name them.
+#[derive(Default)]
+pub struct Layout {
+    pub proposal: Vec<String>,
+    pub voter: Vec<String>,
+    pub unread: Vec<String>,
+    /// Whether a column speaks of proxies, so that a voter's later row may be somebody else's ballot.
+    pub has_proxies: bool,
+}
+
+/// Numbers the rows of all tables in one sequence.
+#[derive(Default)]
+pub struct Sources {
+    tables: Vec<Source>,
+    end: u32,
+}
+
+impl Sources {
+    pub fn begin(&mut self, file: &str) {
+        self.end = self.end.saturating_add(1);
+        self.tables.push(Source { file: file.to_owned(), start: self.end, ..Source::default() });
+    }
+
+    /// Returns the table that is being read.
+    pub fn current(&mut self) -> &mut Source {
+        self.tables.last_mut().expect("a table begins before its rows")
+    }
+
+    /// Returns the position of a row of the current table. `place` names the row, and ends in its number.
+    pub fn position(&mut self, number: usize, place: &dyn Fn() -> String) -> u32 {
+        let table = self.current();
+        if table.place.is_empty() {
+            place().trim_end_matches(|c: char| c.is_ascii_digit()).clone_into(&mut table.place);
+        }
+        let position = table.start.saturating_add(number as u32);
+        self.end = self.end.max(position);
+        position
+    }
+
+    /// Returns the number of the table that has a row.
+    pub fn table_of(&self, position: u32) -> usize {
+        self.tables.partition_point(|table| table.start <= position).saturating_sub(1)
+    }
+
+    pub fn of(&self, position: u32) -> &Source {
+        &self.tables[self.table_of(position)]
+    }
+
+    pub fn place(&self, position: u32) -> String {
+        let table = self.of(position);
+        format!("{}{}", table.place, position - table.start)
+    }
+}
+
+impl Source {
+    /// Returns the line of `[ballots]` that puts a column or token before the ids of its proposals.
+    pub fn proposal_line(&self, first: &str) -> String {
+        let own = [OWN.to_owned()];
+        let parts = self.layout.as_ref().map_or(&own[..], |layout| &layout.proposal);
+        line("proposal", [first].into_iter().chain(parts.iter().map(String::as_str)))
+    }
+
+    /// Returns the token of an id that tells two files apart.
+    pub fn token_against(&self, other: &Source) -> Option<&'static str> {
+        [FILE, FOLDER, PATH].into_iter().find(|token| text_of_token(token, &self.file) != text_of_token(token, &other.file))
+    }
+}
+
+/// Writes a key of a mapping whose value is one text or a list of them.
+pub fn line<'p>(key: &str, parts: impl IntoIterator<Item = &'p str>) -> String {
+    match &Vec::from_iter(parts.into_iter().map(|part| serde_json::Value::from(part).to_string()))[..] {
+        [one] => format!("`{key} = {one}`"),
+        several => format!("`{key} = [{}]`", several.join(", ")),
+    }
+}

@@ -1,0 +1,185 @@
+//! Tells the ballots of a wide table from what minutes have in their margins: attendance, shares, numbers and results.
+
+use super::headings::WEIGHT;
+use super::rows::is_among;
+use crate::import::draft::Draft;
+use crate::import::key::Role;
+use crate::import::mapping::{BallotColumns, Mapping};
+use crate::import::words::Meaning;
+use crate::table::{Row, Table, plain_name};
+use folkmoot_model::scenario::{Figure, Problems};
+
+/// What minutes say about a member, or about the sheet. These and the next are spelt in lower-case letters alone.
+const ABOUT_MEMBERS: &str = "present|attended|attending|attendance|inattendance|absent|apologies|excused|inperson|online|remote|\
+    proxy|proxies|byproxy|proxyholder|proxyheld|proxygiven|proxyto|proxyname|hasproxy|representedby|voted|hasvoted|eligible|\
+    eligibletovote|entitled|entitledtovote|voting|votingmember|votingrights|active|paid|paidup|duespaid|feespaid|ingoodstanding|\
+    member|membernumber|memberno|memberid|id|no|nr|number|name|firstname|lastname|surname|signed|signedin|signature|checkedin|\
+    registered|email|emailaddress|phone|address|unit|flat|role|party|joined|membersince|year|age|shares|weight|votes|votingpower|\
+    units|status|date|time|meeting|note|notes|comment|comments|remarks|quorum|quorate";
+
+/// What minutes say about a motion.
+const ABOUT_MOTIONS: &str = "result|results|outcome|decision|verdict|status|passed|carried|approved|adopted|accepted|rejected|\
+    failed|unanimous|majority|winner|yes|no|for|against|infavour|infavor|ayes|noes|nays|abstain|abstained|abstentions|absent|\
+    present|votes|votesfor|votesagainst|votescast|count|tally|turnout|quorum|quorate|quorummet|threshold|recommendation|\
+    boardrecommendation|title|description|subject|type|kind|proposer|proposedby|movedby|seconder|secondedby|id|number|date|time|\
+    year|meeting|amount|cost|note|notes|comment|comments|remarks";
+
+pub const RESULTS: [&str; 3] = ["result", "outcome", "decision"];
+
+/// The highest number that a column may have and still be taken for a poll without a word from the mapping.
+const MAX_UNDECLARED_OPTION: u32 = 20;
+
+/// What the cells of a column have shown.
+#[derive(Clone, Copy, Default)]
+struct Cells {
+    has_words: bool,
+    has_text: bool,
+    has_small_numbers: bool,
+    has_other_numbers: bool,
+}
+
+impl Cells {
+    fn add(&mut self, text: &str, mapping: &Mapping) {
+        if text.is_empty() || self.has_words && self.has_text {
+            return;
+        }
+        let is_word = matches!(mapping.words.known(text), Some(Meaning::Cast(_)));
+        self.has_words |= is_word;
+        if text.parse::<u32>().is_ok_and(|number| (1..=MAX_UNDECLARED_OPTION).contains(&number)) {
+            self.has_small_numbers = true;
+        } else if Figure::read(text).is_some() {
+            self.has_other_numbers = true;
+        } else {
+            self.has_text |= is_word || mapping.words.known(text).is_none();
+        }
+    }
+
+    fn is_numeric(self) -> bool {
+        !self.has_text && (self.has_small_numbers || self.has_other_numbers)
+    }
+}
+
+fn survey(table: &Table, columns: &[usize], skips: &dyn Fn(&Row) -> bool, mapping: &Mapping) -> Result<Vec<Cells>, Problems> {
+    let mut seen = vec![Cells::default(); columns.len()];
+    table.for_each(|row| {
+        if !skips(row) {
+            seen.iter_mut().zip(columns).for_each(|(cells, column)| cells.add(row.text(*column), mapping));
+        }
+        Ok(())
+    })?;
+    Ok(seen)
+}
+
+/// Returns whether a table has a word of a ballot, which a register with the same column of names has not.
+pub fn has_choices(table: &Table, mapping: &Mapping) -> bool {
+    let is_listed = |heading: &str| mapping.holders.iter().any(|holders| is_among(&holders.headings(), heading));
+    let pattern = mapping.ballots.as_ref().and_then(|ballots| ballots.columns.as_deref()).unwrap_or("{}");
+    let is_free = |heading: &str| !is_listed(heading) && name_in(pattern, heading).is_some() && !is_no(Role::Proposal, heading);
+    let free = Vec::from_iter((0..table.columns.len()).filter(|at| is_free(&table.columns[*at])));
+    survey(table, &free, &|_| false, mapping).is_ok_and(|seen| seen.iter().any(|cells| cells.has_words))
+}
+
+/// Returns whether a heading or label is that of something else than a proposal or a voter.
+pub fn is_no(role: Role, name: &str) -> bool {
+    if name.len() > 24 || name.contains(|c: char| c.is_ascii_digit()) {
+        return false;
+    }
+    let letters = String::from_iter(name.chars().filter(|c| c.is_alphabetic()).flat_map(char::to_lowercase));
+    let words = if role == Role::Proposal { ABOUT_MEMBERS } else { ABOUT_MOTIONS };
+    let is_sum = name.get(..6).is_some_and(|start| start.eq_ignore_ascii_case("total "));
+    is_sum || words.split('|').any(|word| word == letters)
+}
+
+/// What the free columns of a table turn out to be.
+#[derive(Default)]
+pub struct Sorted<'t> {
+    /// Those with choices, each with the name in its heading.
+    pub named: Vec<(usize, &'t str)>,
+    pub left_out: Vec<usize>,
+    /// Those that do not fit the pattern.
+    pub unread: Vec<usize>,
+    pub weight: Option<usize>,
+    pub result: Option<usize>,
+}
+
+/// Sorts the columns, whose headings name things of the `role`.
+pub fn sort_columns<'t>(
+    table: &'t Table,
+    columns: &BallotColumns,
+    free: &[usize],
+    role: Role,
+    mapping: &Mapping,
+) -> Result<Sorted<'t>, Problems> {
+    let mut sorted = Sorted::default();
+    if let Some(pattern) = columns.columns.as_deref().filter(|pattern| *pattern != "{}") {
+        for at in free {
+            match name_in(pattern, &table.columns[*at]) {
+                Some(name) => sorted.named.push((*at, name)),
+                None => sorted.unread.push(*at),
+            }
+        }
+        return Ok(sorted);
+    }
+    let (rows, of_rows) =
+        if role == Role::Proposal { (&columns.voter, Role::Voter) } else { (&columns.proposal, Role::Proposal) };
+    let labels = Vec::from_iter(rows.headings().filter_map(|heading| table.column(heading)));
+    let is_other = |label: &str| columns.ignore.contains(label) || Draft::is_total(label) || is_no(of_rows, label);
+    let seen = survey(table, free, &|row| labels.iter().any(|label| is_other(row.text(*label))), mapping)?;
+    let has_words = seen.iter().any(|cells| cells.has_words);
+    let has_polls = mapping.proposals.as_ref().is_some_and(|listed| listed.polls.is_some() || listed.options.is_some());
+    for (&at, cells) in free.iter().zip(seen) {
+        let heading = table.columns[at].as_str();
+        let is_amount = cells.is_numeric() && !cells.has_words && !has_polls && (cells.has_other_numbers || has_words);
+        let is_weight = cells.is_numeric() && role == Role::Proposal && WEIGHT.contains(&plain_name(heading).as_str());
+        if heading.is_empty() {
+            sorted.unread.push(at);
+        } else if columns.keep.contains(heading) {
+            sorted.named.push((at, heading));
+        } else if is_weight && columns.weight.is_none() && sorted.weight.is_none() {
+            sorted.weight = Some(at);
+        } else if role == Role::Voter && is_among(&RESULTS, heading) && sorted.result.is_none() {
+            sorted.result = Some(at);
+        } else if is_no(role, heading) || is_amount && !columns.polls.contains(heading) && !columns.polls.is_all() {
+            sorted.left_out.push(at);
+        } else {
+            sorted.named.push((at, heading));
+        }
+    }
+    Ok(sorted)
+}
+
+/// Returns the text that stands for `{}` in a heading that fits the pattern, in any case.
+fn name_in<'h>(pattern: &str, heading: &'h str) -> Option<&'h str> {
+    // Letters whose other case has another length stay as they are, so that positions hold in the heading too.
+    let lower = |c: char| c.to_lowercase().next().filter(|lower| lower.len_utf8() == c.len_utf8()).unwrap_or(c);
+    let [pattern, folded] = [pattern, heading].map(|text| String::from_iter(text.chars().map(lower)));
+    let (before, after) = pattern.split_once("{}")?;
+    let rest = match before.rsplit_once('*') {
+        Some((start, marker)) => folded.strip_prefix(start)?.rsplit_once(marker).filter(|_| !marker.is_empty())?.1,
+        None => folded.strip_prefix(before)?,
+    };
+    let name = match after.split_once('*') {
+        Some((marker, end)) => rest.strip_suffix(end)?.split_once(marker)?.0,
+        None => rest.strip_suffix(after)?,
+    };
+    Some(heading[folded.len() - rest.len()..][..name.len()].trim()).filter(|name| !name.is_empty())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_pattern_picks_the_name_out_of_a_heading() {
+        for (pattern, heading, name) in [
+            ("{}", "Budget", Some("Budget")),
+            ("{}", "", None),
+            ("*$${}", "Costs in $$ for 2025$$1681", Some("1681")),
+            ("*$${}", "agreeCount", None),
+            ("Motion {}: *", "MOTION 4A: Roof: repair", Some("4A")),
+            ("vote_{}_cast", "vote_7_cast", Some("7")),
+        ] {
+            assert_eq!(name_in(pattern, heading), name, "{pattern} in {heading}");
+        }
+    }
+}

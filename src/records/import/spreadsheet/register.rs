@@ -1,0 +1,102 @@
+//! Reads a register of holders, and gives its weights to ballots that have none.
+
+use super::{listed, position};
+use crate::amount::Amount;
+use crate::import::draft::{Draft, Entry, Holder, Known, Mark, identity, normalised};
+use crate::import::key::{IdReader, Role};
+use crate::import::mapping::{HolderColumns, HolderRepeats, Mapping};
+use crate::import::source::line;
+use crate::import::words::Meaning;
+use crate::record::ANONYMOUS;
+use crate::table::Table;
+use folkmoot_model::scenario::Problems;
+use std::collections::{BTreeMap, BTreeSet};
+
+const COUNT_HEADS: &str = "`count_heads = true` under `[holders]` in a mapping";
+
+pub fn read(table: &Table, columns: &HolderColumns, mapping: &Mapping, draft: &mut Draft) -> Result<(), Problems> {
+    let names = IdReader::new(&columns.voter, Role::Voter, table);
+    let (weight, decimals) = (position(table, &columns.weight), columns.decimals.or(mapping.decimals).unwrap_or(0));
+    let is_unread = |at: &usize| Some(*at) != weight && names.columns().all(|column| column != *at);
+    let unread = Vec::from_iter((0..table.columns.len()).filter(is_unread).map(|at| &table.columns[at]));
+    if !unread.is_empty() && !mapping.is_stored {
+        let hint = "`voter` and `weight` under `[holders]` in a mapping name its columns";
+        draft.note(table.file, &format!("reading a register of holders, and ignoring {}", listed(&unread)), hint);
+    }
+    table.for_each(|row| {
+        if names.columns().any(|column| draft.skips_total(table.file, row.text(column))) {
+            return Ok(());
+        }
+        let missing = |column| row.error(column, "a number of votes", "fill in the cell, or remove the row");
+        let held = weight.map_or(Ok(Amount::ONE), |column| row.amount(column, decimals)?.ok_or_else(|| missing(column)))?;
+        let (name, position) = (normalised(&names.read(row, "", None)?), draft.position_of(row));
+        let key = if mapping.is_stored { name.clone() } else { identity(&name) };
+        let first = draft.holder_rows.entry(key).or_insert(Holder { name, position });
+        let total = draft.holders.entry(first.name.clone()).or_default();
+        let is_copy = mapping.is_stored || draft.sources.table_of(first.position) != draft.sources.table_of(position);
+        match columns.repeats {
+            _ if first.position == position => *total = held,
+            Some(HolderRepeats::Last) => *total = held,
+            Some(HolderRepeats::Add) => *total = [*total, held].into_iter().sum(),
+            None if is_copy && *total == held => {}
+            None => {
+                let found = format!("`{}` at {} and at {}", first.name, draft.sources.place(first.position), row.place());
+                let column = if let [only] = unread[..] { only.as_str() } else { "COLUMN" };
+                let key = line("voter", columns.voter.0.iter().map(String::as_str).chain([column]));
+                let hint = format!(
+                    "under `[holders]` in a mapping, `repeats = \"add\"` adds up a holder's rows, `repeats = \"last\"` keeps the \
+                     last, and {key} tells two holders apart"
+                );
+                return Err(crate::invalid(&row.place(), "each holder once", &found, &hint));
+            }
+        }
+        Ok(())
+    })
+}
+
+/// Weighs the ballots of proposals without weights by the register, and reports voters who are not in it.
+pub fn join_register(draft: &mut Draft, mapping: &Mapping) -> Result<(), Problems> {
+    let Some(first) = draft.holder_rows.values().next().filter(|_| !mapping.is_stored) else { return Ok(()) };
+    let register = draft.sources.of(first.position).file.clone();
+    if mapping.holders.as_ref().is_some_and(|holders| holders.count_heads) {
+        if let Some(entry) = draft.proposals.iter().flat_map(|listed| &listed.entries).find(|entry| entry.weight.is_some()) {
+            let hint = "remove `count_heads`, and count heads with `weight = \"per_seat\"` under `[rule]`";
+            return Err(crate::invalid(&draft.sources.place(entry.position), "no weights with `count_heads`", "one", hint));
+        }
+        draft.holders.values_mut().for_each(|held| *held = Amount::ONE);
+    }
+    let has_weights = draft.holders.values().any(|held| *held != Amount::ONE);
+    let held = |name: &String| draft.holders.get(&draft.holder_rows.get(&identity(name))?.name).copied();
+    let weights = Vec::from_iter(draft.voters.iter().map(held));
+    let is_cast = |entry: &Entry| match &draft.marks[entry.mark as usize].0 {
+        Mark::Known(Known::Absent) => false,
+        Mark::Text(text) => !matches!(mapping.words.known(text), Some(Meaning::Absent | Meaning::NotAMember)),
+        _ => true,
+    };
+    let (mut missing, mut is_joined) = (BTreeMap::new(), false);
+    for listed in draft.proposals.iter_mut().filter(|listed| listed.is_listed || mapping.proposals.is_none()) {
+        let joins = has_weights && listed.entries.iter().all(|entry| entry.weight.is_none());
+        for entry in &mut listed.entries {
+            let (name, weight) = (&draft.voters[entry.voter as usize], weights[entry.voter as usize]);
+            if weight.is_none() && !missing.contains_key(&entry.voter) && is_cast(entry) {
+                missing.insert(entry.voter, name);
+            }
+            if joins && weight.is_none() && is_cast(entry) {
+                let found = format!("no `{name}` in {register}");
+                let hint = format!("correct the name or add it to the register; for one vote each, add {COUNT_HEADS}");
+                return Err(crate::invalid(&draft.sources.place(entry.position), "a weight for each voter", &found, &hint));
+            } else if joins {
+                (entry.weight, is_joined) = (weight, true);
+            }
+        }
+    }
+    let missing = BTreeSet::from_iter(missing.into_values().filter(|name| !name.starts_with(ANONYMOUS)).cloned());
+    if is_joined {
+        draft.note(&register, "weighing the ballots by the register", &format!("for one vote each, add {COUNT_HEADS}"));
+    }
+    if !missing.is_empty() {
+        let message = format!("counting the ballots of voters who are not in the register: {}", listed(&Vec::from_iter(missing)));
+        draft.warn(&register, &message, "check their spelling; the electorate that the register gives lacks them");
+    }
+    Ok(())
+}

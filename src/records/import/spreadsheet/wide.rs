@@ -1,0 +1,140 @@
+//! Reads a table of members by motions, or of motions by members. What minutes have beside the ballots is named and left out.
+
+use super::listed;
+use super::margins::{RESULTS, Sorted, is_no, sort_columns};
+use super::rows::{RowReader, ignoring, is_among};
+use crate::ballot::Answer;
+use crate::import::draft::{Draft, Entry, Known, Mark, identity, update};
+use crate::import::key::Role;
+use crate::import::mapping::{BallotColumns, Mapping};
+use crate::import::source::line;
+use crate::import::words::Meaning;
+use crate::record::Outcome;
+use crate::table::{Row, Table};
+use folkmoot_model::scenario::Problems;
+use std::collections::BTreeSet;
+
+/// Returns whether the table has a column of choices. `free`: the columns that nothing names.
+pub fn read(
+    table: &Table,
+    columns: &BallotColumns,
+    free: &[usize],
+    mapping: &Mapping,
+    draft: &mut Draft,
+) -> Result<bool, Problems> {
+    let role = if columns.proposal.is_whole() { Role::Voter } else { Role::Proposal };
+    let free = Vec::from_iter(free.iter().copied().filter(|at| !draft.skips_total(table.file, &table.columns[*at])));
+    let Sorted { named, left_out, unread, weight, result } = sort_columns(table, columns, &free, role, mapping)?;
+    let mut names = BTreeSet::new();
+    if let Some(pattern) = columns.columns.as_ref().filter(|_| named.is_empty()) {
+        let hint = "in `columns`, `{}` stands for the name and `*` for any text";
+        return Err(crate::invalid(table.file, &format!("columns with headings like `{pattern}`"), "none", hint));
+    } else if named.is_empty() {
+        return Ok(false);
+    } else if let Some((_, twice)) = named.iter().find(|(_, name)| !names.insert(identity(name))) {
+        let hint = "give each column a heading of its own";
+        return Err(crate::invalid(table.file, "every heading once", &format!("`{twice}` twice"), hint));
+    }
+    let mut reader = RowReader::new(table, columns, &[&left_out[..], &unread].concat(), mapping, draft);
+    if let Some(at) = weight {
+        let hint = format!("to count heads, add {} under `[ballots]`", ignoring(table, at));
+        draft.note(table.file, &format!("reading `{}` as the weights of the ballots", table.columns[at]), &hint);
+        reader.weight = weight;
+    }
+    reader.note_unread(table, &unread, draft);
+    let mut sheet = Sheet { reader, named, role, result, mapping, ids: Vec::new(), first_id: String::new() };
+    let mut skipped = Vec::from_iter(left_out.iter().map(|at| table.columns[*at].clone()));
+    let of_rows = if role == Role::Voter { Role::Proposal } else { Role::Voter };
+    table.for_each(|row| {
+        if sheet.reader.labels(row).any(|label| columns.ignore.contains(label) || draft.skips_total(table.file, label)) {
+            return Ok(());
+        }
+        let other = sheet.reader.labels(row).find(|label| is_no(of_rows, label) && !columns.keep.contains(label));
+        let Some(label) = other else { return sheet.read_row(row, draft) };
+        if of_rows == Role::Proposal || !is_among(&RESULTS, label) || !sheet.read_results(row, draft) {
+            skipped.push(label.to_owned());
+        }
+        Ok(())
+    })?;
+    if let Some(first) = skipped.first() {
+        let [ignore, keep] = ["ignore", "keep"].map(|key| line(key, [first.as_str()]));
+        let hint = format!(
+            "under `[ballots]`, {ignore} confirms it, {keep} reads it as ballots, and `weight` names a column of weights"
+        );
+        draft.warn(
+            table.file,
+            &format!("leaving out what seems to be neither a motion nor a voter: {}", listed(&skipped)),
+            &hint,
+        );
+    }
+    Ok(true)
+}
+
+struct Sheet<'t> {
+    reader: RowReader<'t>,
+    named: Vec<(usize, &'t str)>,
+    /// What the headings name.
+    role: Role,
+    /// The column of outcomes.
+    result: Option<usize>,
+    mapping: &'t Mapping,
+    /// The position of each column's proposal or voter in the draft.
+    ids: Vec<usize>,
+    /// The id of the first column for which `ids` holds; a row's meeting may be a part of it.
+    first_id: String,
+}
+
+impl Sheet<'_> {
+    fn read_row(&mut self, row: &Row, draft: &mut Draft) -> Result<(), Problems> {
+        let entry = self.reader.entry(row, draft)?;
+        let of_columns = if self.role == Role::Proposal { &self.reader.proposal } else { &self.reader.voter };
+        let first_id = of_columns.read(row, self.named[0].1, entry.time)?;
+        if first_id != self.first_id {
+            self.ids.clear();
+            for (_, name) in &self.named {
+                let id = of_columns.read(row, name, entry.time)?;
+                self.ids.push(if self.role == Role::Proposal { draft.proposal_position(&id) } else { draft.voter(&id) as usize });
+            }
+            self.first_id = first_id.into_owned();
+        }
+        let (own_voter, own_proposal) = match self.role {
+            Role::Proposal => (self.reader.voter(row, "", entry.time, draft)?, None),
+            Role::Voter => (None, Some(draft.proposal_position(&self.reader.proposal.read(row, "", entry.time)?))),
+        };
+        let is_blank_absent = self.mapping.words.known("").is_none();
+        for ((at, _), id) in self.named.iter().zip(&self.ids) {
+            let mark = match row.text(*at) {
+                "" if is_blank_absent => Mark::Known(Known::Absent),
+                text => Mark::Text(text.to_owned()),
+            };
+            let voter = own_proposal.map(|_| *id as u32).or(own_voter).unwrap_or_else(|| draft.anonymous_voter());
+            let (proposal, mark) = (own_proposal.unwrap_or(*id), draft.mark(mark, || row.place()));
+            draft.proposals[proposal].entries.push(Entry { voter, mark, ..entry });
+            draft.proposals[proposal].has_roll = true;
+        }
+        if let Some((proposal, column)) = own_proposal.zip(self.result) {
+            let hint = "list it under `[outcomes]` in the mapping, or the column under `ignore`";
+            let outcome = self.outcome(row.text(column)).ok_or_else(|| row.error(column, "a known outcome", hint))?;
+            update(&mut draft.proposals[proposal].proposal.outcome, outcome);
+        }
+        Ok(())
+    }
+
+    /// Reads a row of outcomes below the ballots, and returns whether all its words are known.
+    fn read_results(&self, row: &Row, draft: &mut Draft) -> bool {
+        let outcomes: Option<Vec<_>> = self.named.iter().map(|(at, _)| self.outcome(row.text(*at))).collect();
+        let Some(outcomes) = outcomes.filter(|_| !self.ids.is_empty()) else { return false };
+        self.ids.iter().zip(outcomes).for_each(|(id, outcome)| update(&mut draft.proposals[*id].proposal.outcome, outcome));
+        let message = format!("reading the row `{}` as the outcomes", String::from_iter(self.reader.labels(row)));
+        draft.note(&row.place(), &message, "`ignore` under `[ballots]` leaves it out, and `keep` makes it a voter");
+        true
+    }
+
+    fn outcome(&self, text: &str) -> Option<Option<Outcome>> {
+        self.mapping.outcomes.meaning(text).or_else(|| match self.mapping.words.known(text)? {
+            Meaning::Cast(Answer::Yes) => Some(Some(Outcome::Passed)),
+            Meaning::Cast(Answer::No) => Some(Some(Outcome::Failed)),
+            _ => None,
+        })
+    }
+}

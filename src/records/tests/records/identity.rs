@@ -1,0 +1,149 @@
+//! Ids and voters that repeat: what is refused, and that the lines which a refusal offers settle it.
+
+use crate::{import, rows, try_import};
+
+/// Checks that files are refused with all these words and the offer of a line, and returns the ballots under that line alone.
+pub fn settled(files: &[(&str, &str)], mapping: &str, words: &[&str], line: &str) -> Vec<String> {
+    let with = |mapping: &str| try_import(&[files, &[("m.toml", mapping)][..usize::from(!mapping.is_empty())]].concat());
+    let message = with(mapping).err().unwrap_or_else(|| panic!("{files:?} is not refused"));
+    for word in words.iter().chain([&format!("`{line}`").as_str()]) {
+        assert!(message.contains(word), "{word}: {message}");
+    }
+    let start = if mapping.is_empty() { "[ballots]" } else { mapping };
+    rows(&with(&format!("{start}\n{line}")).unwrap_or_else(|message| panic!("{message}")), "ballots.csv")
+}
+
+pub fn ballots(files: &[(&str, &str)]) -> Vec<String> {
+    rows(&import(files), "ballots.csv")
+}
+
+/// Returns the notes and warnings of an import.
+pub fn notes(files: &[(&str, &str)]) -> String {
+    import(files).notes.iter().map(|note| note.render(false)).collect()
+}
+
+#[test]
+fn a_second_roll_call_is_another_decision() {
+    let table = "date,motion,member,vote,outcome\n2024-03-12,1,Ash,yes,passed\n2024-03-12,1,Elm,yes,passed\n\
+                 2024-06-11,1,Ash,no,\n2024-06-11,1,Elm,no,\n";
+    let found = settled(&[("v.csv", table)], "", &["`1`", "v.csv:2 and v.csv:4"], r#"proposal = ["{day}", "motion"]"#);
+    assert_eq!([&found[0], &found[3]], ["2024-03-12 / 1,Ash,yes,,2024-03-12", "2024-06-11 / 1,Elm,no,,2024-06-11"]);
+    let imported = import(&[("v.csv", table), ("m.toml", "ballots.proposal = ['date', 'motion']")]);
+    assert_eq!(rows(&imported, "proposals.csv"), ["2024-03-12 / 1,,,,,,,,,passed", "2024-06-11 / 1,,,,,,,,,"]);
+}
+
+#[test]
+fn changes_of_mind_are_told_from_a_second_roll_call() {
+    for (day, n_again, is_read) in
+        [("03-13", 1, true), ("03-13", 4, true), ("03-13", 5, false), ("03-19", 2, false), ("06-01", 1, true)]
+    {
+        let first = (0..6).map(|voter| format!("1,v{voter},yes,2024-03-12\n"));
+        let again = (0..n_again).map(|voter| format!("1,v{voter},no,2024-{day}\n"));
+        let table = format!("motion,member,vote,date\n{}", String::from_iter(first.chain(again)));
+        assert_eq!(try_import(&[("v.csv", &table)]).map(|it| it.summary.replaced).ok(), is_read.then_some(n_again), "{table}");
+    }
+}
+
+#[test]
+fn another_meeting_or_contract_is_another_decision() {
+    let files = [("v.csv", "Meeting,motion,member,vote\nMay,1,Ash,yes\nJune,1,Elm,no\n")];
+    let found = settled(&files, "", &["v.csv:2", "v.csv:3"], r#"proposal = ["Meeting", "motion"]"#);
+    assert_eq!(found, ["May / 1,Ash,yes,,", "June / 1,Elm,no,,"]);
+    assert_eq!(settled(&files, "", &[], r#"ignore = "Meeting""#), ["1,Ash,yes,,", "1,Elm,no,,"]);
+    let proposals = ("p.csv", "At,No,Result\nMay,1,carried\nJune,1,lost\n");
+    let mapping = "ballots.proposal = ['Meeting', 'motion']\n[proposals]\nproposal = ['At', 'No']\noutcome = 'Result'";
+    let imported = import(&[files[0], proposals, ("m.toml", mapping)]);
+    assert_eq!(rows(&imported, "proposals.csv"), ["May / 1,,,,,,,,,passed", "June / 1,,,,,,,,,failed"]);
+}
+
+#[test]
+fn the_file_or_its_folder_can_be_a_part_of_an_id() {
+    let years = [("2023.csv", "Name,M1\nAsh,yes\n"), ("2024.csv", "Name,M1\nAsh,no\n")];
+    let found = settled(&years, "[ballots]\nvoter = 'Name'", &["2023.csv:2 and 2024.csv:2"], r#"proposal = ["{file}", "{}"]"#);
+    assert_eq!(found, ["2023 / M1,Ash,yes,,", "2024 / M1,Ash,no,,"]);
+    let folders = [("a/roof.csv", "voter,choice\nAsh,yes\n"), ("b/roof.csv", "voter,choice\nElm,no\n")];
+    let found = settled(&folders, "[ballots]\nvoter = 'voter'\nchoice = 'choice'", &[], r#"proposal = ["{folder}", "{file}"]"#);
+    assert_eq!(found, ["a / roof,Ash,yes,,", "b / roof,Elm,no,,"]);
+    let exports =
+        [("a/v.csv", "voter,proposalId,support,votes\n0xa,1,1,3\n"), ("b/v.csv", "voter,proposalId,support,votes\n0xb,1,0,2\n")];
+    let found = settled(&exports, "", &["two folders"], r#"proposal = ["{folder}", "{}"]"#);
+    assert_eq!(found, ["a / 1,0xa,yes,3,", "b / 1,0xb,no,2,"]);
+}
+
+#[test]
+fn pages_and_overlapping_downloads_are_one_decision() {
+    let first = ("a/v.csv", "motion,member,vote\n1,Ash,yes\n1,Elm,no\n");
+    for second in [("b/v.csv", "motion,member,vote\n1,Elm,no\n1,Fir,no\n"), ("a/w.csv", "motion,member,vote\n1,Fir,no\n")] {
+        assert_eq!(ballots(&[first, second]), ["1,Ash,yes,,", "1,Elm,no,,", "1,Fir,no,,"]);
+    }
+}
+
+#[test]
+fn rows_of_one_voter_without_a_later_time_need_a_word_from_the_mapping() {
+    let files = [("v.csv", "motion,member,vote,shares,Flat\nRoof,Ash,yes,10,\nRoof,Ash,no,5,B\nRoof,Elm,no,1,\n")];
+    for (line, expected) in [
+        (r#"repeats = "last""#, "Roof,Ash,no,5, Roof,Elm,no,1,"),
+        (r#"repeats = "separate""#, "Roof,Ash,yes,10, Roof,Elm,no,1, Roof,Ash (ballot 2),no,5,"),
+        (r#"on_behalf_of = "Flat""#, "Roof,Ash,yes,10, Roof,B,no,5, Roof,Elm,no,1,"),
+        (r#"voter = ["member", "Flat"]"#, "Roof,Ash,yes,10, Roof,Ash B,no,5, Roof,Elm,no,1,"),
+        (r#"anonymous = "Ash""#, "Roof,anonymous ballot 1,yes,10, Roof,anonymous ballot 2,no,5, Roof,Elm,no,1,"),
+    ] {
+        assert_eq!(settled(&files, "", &["`Ash`", "v.csv:2 and v.csv:3"], line).join(" "), expected);
+    }
+}
+
+#[test]
+fn rows_that_may_stand_beside_each_other_are_refused() {
+    for (table, cause) in [
+        ("motion,member,vote,Flat\n1,Ash,yes,A\n1,Ash,yes,B\n", "a column which is not read"),
+        ("motion,member,vote,shares,date\n1,Ash,yes,1,2024-03-12\n1,Ash,yes,2,2024-03-13\n", "different weights"),
+        ("motion,member,vote,date,Proxy\n1,Ash,yes,2024-03-12,\n1,Ash,no,2024-03-13,Elm\n", "different proxies"),
+        ("motion,member,vote,date\n1,Ash,yes,2024-03-12\n1,Ash,no,2024-03-12\n", "no later time"),
+        ("motion,member,vote\n1,***,yes\n1,***,yes\n1,***,yes\n", "all its ballots"),
+    ] {
+        assert!(try_import(&[("v.csv", table)]).is_err_and(|message| message.contains(cause)), "{table}");
+    }
+}
+
+#[test]
+fn proxies_and_secret_ballots_are_read_by_their_usual_words() {
+    let proxies = "motion,member,vote,on behalf of\nRoof,Ash,yes,\nRoof,Ash,no,Elm\n";
+    assert_eq!(ballots(&[("v.csv", proxies)]), ["Roof,Ash,yes,,", "Roof,Elm,no,,"]);
+    let secret = "motion,member,vote\nRoof,Anonymous,yes\nRoof,Anonymous,yes\n";
+    let each = ["Roof,anonymous ballot 1,yes,,", "Roof,anonymous ballot 2,yes,,"];
+    assert_eq!(ballots(&[("v.csv", secret)]), each);
+    for table in ["motion,vote\nRoof,yes\nRoof,yes\n", "Roof,Notes\nyes,\nyes,\n"] {
+        assert_eq!(ballots(&[("v.csv", table), ("m.toml", "ballots.anonymous = true")]), each);
+    }
+    assert!(try_import(&[("v.csv", secret), ("w.csv", secret)]).is_err_and(|message| message.contains("may be copies")));
+}
+
+#[test]
+fn the_time_is_found_under_its_usual_headings_and_other_columns_are_named() {
+    for (heading, day) in [("Timestamp", "2024-03-12 "), ("Submitted at", "2024-03-12 "), ("Date,Time", "2024-03-12,")] {
+        let table = format!("{heading},motion,member,vote,shares,Why\n{day}18:00,1,Ash,no,1,\n{day}09:00,1,Ash,yes,1,\n");
+        assert_eq!(ballots(&[("v.csv", &table)]), ["1,Ash,no,1,2024-03-12T18:00:00Z"]);
+        assert!(notes(&[("v.csv", &table)]).contains("ignoring `Why`"));
+    }
+}
+
+#[test]
+fn a_register_weighs_ballots_without_weights() {
+    let votes = ("v.csv", "proposal,voter,choice\nRoof,ash,yes\nRoof,Elm,no\n");
+    let register = ("h.csv", "voter,weight,joined\nAsh,10,2019\nElm,500,2020\nFir,1,2021\n");
+    assert_eq!(ballots(&[register, votes]), ["Roof,ash,yes,10,", "Roof,Elm,no,500,"]);
+    let heads = import(&[register, votes, ("m.toml", "holders.count_heads = true")]);
+    assert_eq!([&rows(&heads, "ballots.csv")[0], &rows(&heads, "holders.csv")[1]], ["Roof,ash,yes,,", "Elm,1"]);
+    let short = ("h.csv", "Name,Shares\nAsh,10\n");
+    assert!(try_import(&[short, votes]).is_err_and(|message| message.contains("no `Elm`") && message.contains("v.csv:3")));
+    assert!(notes(&[short, ("v.csv", "proposal,voter,choice,weight\nRoof,Elm,no,2\n")]).contains("not in the register: `Elm`"));
+    let wide = [("v.csv", "Name,Roof\nAsh,yes\n"), short, ("m.toml", "ballots.voter = 'Name'")];
+    assert_eq!(ballots(&wide), ["Roof,Ash,yes,10,"]);
+}
+
+#[test]
+fn a_holder_with_two_rows_needs_a_word_from_the_mapping() {
+    let files = [("v.csv", "proposal,voter,choice\nRoof,Ash,yes\n"), ("h.csv", "voter,weight\nAsh,10\nASH,10\n")];
+    assert!(try_import(&files).is_err_and(|message| message.contains("h.csv:2 and at h.csv:3")));
+    assert_eq!(ballots(&[files[0], files[1], ("m.toml", "holders.repeats = 'add'")]), ["Roof,Ash,yes,20,"]);
+}
