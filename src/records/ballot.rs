@@ -2,6 +2,7 @@
 
 use crate::amount::Amount;
 use crate::moment::Moment;
+use folkmoot_base::units::Ratio;
 use std::fmt;
 
 /// One voter's last ballot on a proposal.
@@ -19,6 +20,11 @@ impl Ballot {
     pub fn votes(&self) -> Amount {
         self.weight.unwrap_or(Amount::ONE)
     }
+
+    /// Returns the votes that it gives to an answer.
+    pub fn votes_for(&self, answer: Answer) -> Amount {
+        self.choice.divide(self.votes())[answer as usize]
+    }
 }
 
 /// The answer on a yes-or-no ballot. Its number is its position in a tally.
@@ -28,6 +34,9 @@ pub enum Answer {
     No,
     Abstain,
 }
+
+/// The word for each [`Answer`].
+const ANSWER_WORDS: [&str; 3] = ["yes", "no", "abstain"];
 
 /// What a ballot says. Options are numbered from 1.
 #[derive(Clone, Debug, PartialEq)]
@@ -45,6 +54,8 @@ pub enum Choice {
     Points(Vec<(u32, f64)>),
     /// Cast, but counted for no option: `invalid`.
     Invalid,
+    /// The weight is divided among the answers in proportion to these amounts, by [`Answer`]: `yes=60 no=40`.
+    Divided(Box<[Amount; 3]>),
 }
 
 impl Choice {
@@ -71,14 +82,48 @@ impl Choice {
     /// Returns the options that it names.
     pub fn options(&self) -> Vec<u32> {
         match self {
-            Choice::Answer(_) | Choice::Unknown | Choice::Invalid => Vec::new(),
+            Choice::Answer(_) | Choice::Unknown | Choice::Invalid | Choice::Divided(_) => Vec::new(),
             Choice::Approved(options) | Choice::Ranked(options) => options.clone(),
             Choice::Split(shares) | Choice::Points(shares) => shares.iter().map(|(option, _)| *option).collect(),
         }
     }
 
+    /// Reads a divided choice as [`fmt::Display`] writes it.
+    pub fn parse_divided(text: &str) -> Option<Choice> {
+        let mut parts = [Amount::ZERO; 3];
+        for part in text.split_whitespace() {
+            let (word, amount) = part.split_once('=')?;
+            parts[ANSWER_WORDS.iter().position(|known| known.eq_ignore_ascii_case(word))?] += Amount::parse(amount, 0)?;
+        }
+        (parts != [Amount::ZERO; 3]).then(|| Choice::Divided(Box::new(parts)))
+    }
+
+    /// Returns the answer among whose voters it is counted. For a divided ballot that is its largest part, or abstention if two tie.
     pub fn answer(&self) -> Option<Answer> {
-        if let Choice::Answer(answer) = self { Some(*answer) } else { None }
+        match self {
+            Choice::Answer(answer) => Some(*answer),
+            Choice::Divided(parts) if parts[0] > parts[1].max(parts[2]) => Some(Answer::Yes),
+            Choice::Divided(parts) if parts[1] > parts[0].max(parts[2]) => Some(Answer::No),
+            Choice::Divided(_) => Some(Answer::Abstain),
+            _ => None,
+        }
+    }
+
+    /// Returns the part of a weight that each [`Answer`] gets. The parts are exact if the weight is the sum of the choice's amounts.
+    pub fn divide(&self, weight: Amount) -> [Amount; 3] {
+        let mut parts = [Amount::ZERO; 3];
+        if let Choice::Divided(amounts) = self {
+            let total: Amount = amounts.iter().copied().sum();
+            let excess_bits = 64_u32.saturating_sub(total.0.leading_zeros());
+            let share =
+                |amount: Amount| Ratio { num: (amount.0 >> excess_bits) as u64, den: (total.0 >> excess_bits).max(1) as u64 };
+            parts = if total == weight { **amounts } else { amounts.map(|amount| weight.times(share(amount))) };
+        }
+        if let Some(answer) = self.answer() {
+            let rest = weight.0.saturating_sub(parts.into_iter().sum::<Amount>().0);
+            parts[answer as usize].0 += rest;
+        }
+        parts
     }
 }
 
@@ -88,13 +133,17 @@ impl fmt::Display for Choice {
         let pairs =
             |pairs: &[(u32, f64)], sign| Vec::from_iter(pairs.iter().map(|(option, n)| format!("{option}{sign}{n}"))).join(" ");
         match self {
-            Choice::Answer(answer) => out.write_str(["yes", "no", "abstain"][*answer as usize]),
+            Choice::Answer(answer) => out.write_str(ANSWER_WORDS[*answer as usize]),
             Choice::Unknown => Ok(()),
             Choice::Approved(options) => out.write_str(&joined(options, "+")),
             Choice::Ranked(options) => out.write_str(&joined(options, ">")),
             Choice::Split(shares) => out.write_str(&pairs(shares, '=')),
             Choice::Points(points) => out.write_str(&pairs(points, ':')),
             Choice::Invalid => out.write_str("invalid"),
+            Choice::Divided(parts) => {
+                let given = ANSWER_WORDS.iter().zip(**parts).filter(|(_, part)| *part > Amount::ZERO);
+                out.write_str(&Vec::from_iter(given.map(|(word, part)| format!("{word}={part}"))).join(" "))
+            }
         }
     }
 }

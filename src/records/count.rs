@@ -31,6 +31,10 @@ pub struct Tally {
     pub invalid: [Amount; 2],
 }
 
+fn changed(sum: Amount, by: Amount, is_added: bool) -> Amount {
+    Amount(if is_added { sum.0.saturating_add(by.0) } else { sum.0.saturating_sub(by.0) })
+}
+
 impl Tally {
     pub fn n_ballots(&self) -> u32 {
         self.heads.iter().sum()
@@ -45,15 +49,23 @@ impl Tally {
         let at = answer as usize;
         self.heads[at] = if is_added { self.heads[at] + 1 } else { self.heads[at] - 1 };
         for (sums, weight) in self.weights.iter_mut().zip(weights) {
-            sums[at].0 = if is_added { sums[at].0.saturating_add(weight.0) } else { sums[at].0.saturating_sub(weight.0) };
+            sums[at] = changed(sums[at], weight, is_added);
         }
         self
     }
 
-    /// Takes away an invalid ballot.
-    pub fn without_invalid(mut self, weights: [Amount; 2]) -> Tally {
-        self.invalid = [0, 1].map(|at| Amount(self.invalid[at].0.saturating_sub(weights[at].0)));
-        self
+    /// Adds a ballot with any choice, or takes it away. One whose choice is unknown changes nothing.
+    pub fn change_by(mut self, choice: &Choice, weights: [Amount; 2], is_added: bool) -> Tally {
+        if *choice == Choice::Invalid {
+            self.invalid = [0, 1].map(|at| changed(self.invalid[at], weights[at], is_added));
+        }
+        let Some(answer) = choice.answer() else { return self };
+        let Choice::Divided(_) = choice else { return self.change(answer, weights, is_added) };
+        let mut tally = self.change(answer, [Amount::ZERO; 2], is_added);
+        for (sum, part) in tally.weights.iter_mut().flatten().zip(weights.into_iter().flat_map(|weight| choice.divide(weight))) {
+            *sum = changed(*sum, part, is_added);
+        }
+        tally
     }
 }
 
@@ -238,10 +250,7 @@ impl Terms<'_> {
 
     /// Adds up the ballots that say yes, no or abstain.
     pub fn tally(&self, ballots: &[Ballot]) -> Tally {
-        let answered = ballots.iter().filter_map(|ballot| Some((ballot.choice.answer()?, self.weights(ballot))));
-        let invalid = || ballots.iter().filter(|ballot| matches!(ballot.choice, Choice::Invalid));
-        let invalid = [0, 1].map(|at| invalid().map(|ballot| self.weights(ballot)[at]).sum());
-        answered.fold(Tally { invalid, ..Tally::default() }, |tally, (answer, weights)| tally.change(answer, weights, true))
+        ballots.iter().fold(Tally::default(), |tally, ballot| tally.change_by(&ballot.choice, self.weights(ballot), true))
     }
 
     pub fn has_quorum(&self) -> bool {

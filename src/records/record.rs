@@ -79,6 +79,8 @@ pub(crate) struct PollTerms {
     pub budget: Option<Amount>,
     /// What each option costs, if there is a budget.
     pub costs: Vec<Amount>,
+    /// The score that an option needs to win. Without seats or a budget, all that have it win.
+    pub min_score: Option<Amount>,
 }
 
 /// A way to count a poll.
@@ -103,6 +105,10 @@ pub(crate) enum Method {
     Greedy,
     /// The method of equal shares.
     EqualShares,
+    /// Like `Greedy`, but stops at the first option that does not fit.
+    GreedyNoSkip,
+    /// Equal shares, with one more unit of money for each vote until the winners would exceed the budget.
+    EqualSharesAdd1,
 }
 
 /// What the name of an anonymous ballot starts with. Such a name stands for one ballot, not for a member.
@@ -129,7 +135,7 @@ impl Proposal {
     }
 
     pub fn weight_of(&self, answer: Answer) -> Amount {
-        self.ballots.iter().filter(|ballot| ballot.choice == Choice::Answer(answer)).map(Ballot::votes).sum()
+        self.ballots.iter().map(|ballot| ballot.votes_for(answer)).sum()
     }
 }
 

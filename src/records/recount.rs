@@ -227,10 +227,7 @@ fn count_decisive(proposal: &Proposal, terms: &[Terms; 2], voters: &mut [(usize,
         let tally = terms.tally(&proposal.ballots);
         let passes = terms.verdict(&tally).passes();
         for ballot in cast() {
-            let without = match ballot.choice.answer() {
-                Some(answer) => tally.change(answer, terms.weights(ballot), false),
-                None => tally.without_invalid(terms.weights(ballot)),
-            };
+            let without = tally.change_by(&ballot.choice, terms.weights(ballot), false);
             voters[ballot.voter as usize].1[rule] += usize::from(terms.verdict(&without).passes() != passes);
         }
     }

@@ -2,7 +2,7 @@
 
 use super::checks::{StatedTotals, compare_totals};
 use super::choices::Reading;
-use super::draft::{Draft, Entry, PROVISIONAL_DECIMALS, ProposalDraft};
+use super::draft::{Draft, Entry, Mark, PROVISIONAL_DECIMALS, ProposalDraft};
 use super::mapping::Mapping;
 use super::options::MAX_OPTIONS;
 use super::readings::{self, MAX_PROBLEMS, Meanings, Readings};
@@ -67,10 +67,23 @@ fn settle_decimals(draft: &mut Draft) {
         true => raw / 10_u128.pow(PLACES - PROVISIONAL_DECIMALS),
         false => raw.saturating_mul(10_u128.pow(PROVISIONAL_DECIMALS)),
     };
-    for ProposalDraft { proposal, entries, .. } in draft.proposals.iter_mut().filter(|listed| listed.has_raw_amounts) {
-        let stated = [&mut proposal.quorum, &mut proposal.stated_yes, &mut proposal.stated_no];
+    for ProposalDraft { proposal, entries, stated_abstain, .. } in
+        draft.proposals.iter_mut().filter(|listed| listed.has_raw_amounts)
+    {
+        let stated = [
+            &mut proposal.quorum,
+            &mut proposal.stated_yes,
+            &mut proposal.stated_no,
+            &mut proposal.poll.min_score,
+            stated_abstain,
+        ];
         let amounts = entries.iter_mut().map(|entry| &mut entry.weight).chain(stated).flatten();
         amounts.for_each(|amount| amount.0 = settled(amount.0));
+    }
+    for (mark, _) in &mut draft.marks {
+        if let Mark::Divided(parts) = mark {
+            parts.iter_mut().for_each(|part| part.0 = settled(part.0));
+        }
     }
 }
 

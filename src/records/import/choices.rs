@@ -43,6 +43,7 @@ pub fn read(
         Mark::Known(Known::Unreadable) => Choice::Unknown,
         Mark::Known(Known::Invalid) => Choice::Invalid,
         Mark::Known(Known::Absent) => return Ok(Reading::Absent),
+        Mark::Divided(parts) => Choice::Divided(parts.clone()),
         Mark::Snapshot(mark) => match mark.choice(proposal, answers, mapping).map_err(|(message, hint)| error(message, hint))? {
             Some(choice) => choice,
             None => return read(&(Mark::Text(mark.text().to_owned()), place.clone()), proposal, answers, mapping),
@@ -67,6 +68,9 @@ pub fn read_text(text: &str, proposal: &mut Proposal, answers: Option<&[Answer]>
     let (words, known) = (&mapping.words, mapping.words.known(text));
     if let Some(meaning @ (Meaning::Absent | Meaning::NotAMember)) = known {
         return Some(meaning.into());
+    }
+    if let Some(divided) = Choice::parse_divided(text).filter(|_| !proposal.is_poll) {
+        return Some(Reading::Cast(divided));
     }
     let by_label = || {
         let text = (!names_several_options(text) || answers.is_some()).then(|| text.to_lowercase())?;

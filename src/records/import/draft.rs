@@ -27,6 +27,8 @@ pub enum Mark {
     Known(Known),
     /// What it means depends on the type of the vote.
     Snapshot(super::formats::SnapshotMark),
+    /// A contract's amounts for yes, no and abstain.
+    Divided(Box<[Amount; 3]>),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -111,7 +113,7 @@ pub struct Draft {
     /// The id that was asked for last, with its position: the rows of a proposal mostly follow each other.
     last_proposal: Option<(String, usize)>,
     /// What the mapping puts before the ids of the table that is being read.
-    prefix: String,
+    pub prefix: String,
     pub sources: Sources,
     pub voters: Vec<String>,
     voter_positions: BTreeMap<String, u32>,
@@ -137,6 +139,8 @@ pub struct Draft {
     pub has_noted_commas: bool,
     pub has_noted_pause: bool,
     pub notes: Vec<Problem>,
+    /// The events of contracts, until all files are read.
+    pub ledger: super::formats::Ledger,
 }
 
 /// Returns a name on one line, and an address or hash in lower case.

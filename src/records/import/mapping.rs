@@ -64,6 +64,8 @@ pub struct BallotColumns {
     pub ranked: Option<bool>,
     /// A ballot is yes if its choice equals this column, and no if not.
     pub agrees_with: Option<String>,
+    /// Whether every row is a yes, as in a list of signatures.
+    pub all_yes: bool,
     /// The headings of a wide table's choices; `*` is any text, and `{}` the name.
     pub columns: Option<String>,
     /// Rows and columns of a wide table that hold no choices.
@@ -177,9 +179,14 @@ impl Mapping {
     }
 
     pub fn parse(name: &str, text: &str) -> Result<Mapping, Problems> {
-        let mapping: Mapping = settings::parse(name, text, HINT)?;
+        let mut mapping: Mapping = settings::parse(name, text, HINT)?;
         let (document, faults) = (Document::parse(name, text)?, mapping.faults());
         let problems = Vec::from_iter(faults.into_iter().map(|(path, message, hint)| document.at(&path, message).hint(hint)));
+        // A cell always agrees with itself.
+        if let Some(ballots) = mapping.ballots.as_mut().filter(|ballots| ballots.all_yes) {
+            ballots.choice = ballots.voter.headings().next().map(str::to_owned);
+            ballots.agrees_with.clone_from(&ballots.choice);
+        }
         if problems.is_empty() { Ok(mapping) } else { Err(Problems(problems)) }
     }
 
@@ -206,7 +213,10 @@ impl Mapping {
             Some((_, Some(Setting::Value(0)))) => {
                 fault("proposals.seats", "expected seats from 1, found 0", "leave it out for one")
             }
-            Some((Some(Setting::Value(Method::Greedy | Method::EqualShares)), _)) => {
+            Some((
+                Some(Setting::Value(Method::Greedy | Method::GreedyNoSkip | Method::EqualShares | Method::EqualSharesAdd1)),
+                _,
+            )) => {
                 let hint = "a table has no costs: import a participatory budget as a Pabulib file";
                 fault("proposals.method", "expected a method without a budget, found one that needs it", hint);
             }
@@ -232,6 +242,10 @@ impl BallotColumns {
         if let Some(found) = self.columns.as_ref().filter(|pattern| !is_wide || pattern.matches(OWN).count() != 1) {
             let hint = "`{}` stands for the name and `*` for any text, as in `\"Motion {}\"`; a wide table has no `choice`";
             fault("ballots.columns", &format!("expected a wide table's pattern with one `{{}}`, found `{found}`"), hint);
+        }
+        if self.all_yes && (self.choice.is_some() || self.agrees_with.is_some() || self.voter.headings().next().is_none()) {
+            let hint = "it is for a table without choices, whose voters are named";
+            fault("ballots.all_yes", "expected `voter` and no `choice` beside `all_yes`, found other keys", hint);
         }
         let has_values = self.rank.is_some() || self.score.is_some();
         if self.rank.is_some() && self.score.is_some() {

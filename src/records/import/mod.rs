@@ -38,7 +38,7 @@ use spreadsheet::mapped_headings;
 use std::path::{Path, PathBuf};
 
 /// The extensions of the files that are read from a folder.
-const EXTENSIONS: [&str; 10] = ["csv", "tsv", "json", "jsonl", "ndjson", "xlsx", "xlsm", "xlsb", "xls", "ods"];
+const EXTENSIONS: [&str; 12] = ["csv", "tsv", "json", "jsonl", "ndjson", "xlsx", "xlsm", "xlsb", "xls", "ods", "blt", "pb"];
 
 /// Levels of a folder that are searched; links may lead in a circle.
 const MAX_FOLDER_DEPTH: usize = 4;
@@ -149,6 +149,7 @@ fn finish(
     mut skipped: Vec<Problem>,
 ) -> Result<Imported, Problems> {
     let mut summary = ImportSummary { files, ..ImportSummary::default() };
+    formats::finish_ledger(&mut draft, mapping, &mut summary)?;
     if draft.proposals.iter().all(|listed| listed.entries.is_empty()) {
         let none = invalid(&name, "ballots", "none", "import the files of votes too; `folkmoot help import` lists the formats");
         return Err(if skipped.is_empty() { none } else { Problems(skipped.into_iter().take(3).collect()) });
@@ -214,6 +215,7 @@ fn files_in(folder: &Path, depth: usize) -> Result<Vec<PathBuf>, Problems> {
 /// Adds a file to the draft. Returns why it is of no use, if it is readable but foreign.
 fn read_file(file: &str, bytes: Vec<u8>, mapping: &Mapping, draft: &mut Draft) -> Result<Option<Problem>, Problems> {
     draft.sources.begin(file);
+    let Some(bytes) = formats::read_text(file, bytes, draft)? else { return Ok(None) };
     let mapped = mapped_headings(mapping).concat();
     let score = |cell: &str| match mapped.iter().any(|heading| heading.to_lowercase() == cell.to_lowercase()) {
         true => 10,
@@ -237,6 +239,11 @@ fn read_tables(file: &str, tables: &[Table], mapping: &Mapping, draft: &mut Draf
     let mut is_known = false;
     for table in tables {
         is_known |= read_table(table, mapping, draft)?;
+        for headings in mapped_headings(mapping) {
+            let Some(nested) = table.nested(&headings)? else { continue };
+            draft.sources.begin(table.file);
+            is_known |= spreadsheet::read_mapped(&nested, mapping, draft)?;
+        }
     }
     let widest = tables.iter().max_by_key(|table| table.columns.len());
     Ok((!is_known && !widest.is_some_and(Table::is_empty_list)).then(|| foreign(file, widest, mapping)))
@@ -284,13 +291,18 @@ fn foreign(file: &str, table: Option<&Table>, mapping: &Mapping) -> Problem {
         Some(missing) => {
             let hint = nearest_or_all(missing, &columns).filter(|hint| hint.starts_with("did you"));
             Problem::of_file(file, format!("expected the column `{missing}` of the mapping, found {found}"))
-                .hint(hint.unwrap_or("correct the mapping, or leave out this file".to_owned()))
+                .hint(hint.or_else(|| table?.nested_hint()).unwrap_or("correct the mapping, or leave out this file".to_owned()))
         }
         None if mapping.names_ballot_columns() => Problem::of_file(file, format!("expected a column of choices, found {found}"))
             .hint(
                 "name `proposal`, `voter` and `choice` under `[ballots]`; in a wide table, `keep` lists columns that are motions",
             ),
         None => Problem::of_file(file, format!("expected an export of Snapshot, a Governor, Tally or Loomio, found {found}"))
-            .hint("name the columns `proposal`, `voter` and `choice`, or describe them with `--map`: see `folkmoot help import`"),
+            .hint(
+            table.and_then(Table::nested_hint).unwrap_or(
+                "name the columns `proposal`, `voter` and `choice`, or describe them with `--map`: see `folkmoot help import`"
+                    .to_owned(),
+            ),
+        ),
     }
 }

@@ -11,6 +11,12 @@ use folkmoot_base::units::{Money, Ticks};
 /// Distinct ballots times options, up to which equal shares are worked out: the engine keeps eight bytes for each.
 const MAX_APPROVAL_CELLS: usize = 40_000_000;
 
+/// Distinct ballots times options, added over all the times that equal shares are raised: some seconds of work.
+const MAX_RAISED_CELLS: usize = 200_000_000;
+
+/// What a step costs however small the poll is.
+const MIN_CELLS_PER_STEP: usize = 200;
+
 /// Returns the options that are funded, in the order of `scores`. Equal shares take every option that a ballot names as approved.
 pub fn funded(ballots: &Ballots, scores: &[(u32, Amount)], terms: &PollTerms, method: Method) -> Result<Vec<u32>, String> {
     // In millionths, because each voter's part of the budget is rounded down.
@@ -21,15 +27,47 @@ pub fn funded(ballots: &Ballots, scores: &[(u32, Amount)], terms: &PollTerms, me
         let count = Count { yes: Side { seats: 0, weight: score.to_weight() }, ..Count::default() };
         table.requests.push(Request { cost: money(*cost), count });
     }
-    if method == Method::EqualShares {
+    let is_shared_equally = matches!(method, Method::EqualShares | Method::EqualSharesAdd1);
+    if is_shared_equally {
         add_approvals(ballots, scores, &mut table)?;
     }
-    let by = if method == Method::EqualShares { Sharing::EqualShares } else { Sharing::Greedy };
+    let by = if is_shared_equally { Sharing::EqualShares } else { Sharing::Greedy };
     let budget = money(terms.budget.unwrap_or_default());
     let round =
         Round { body: String::new(), every: Ticks(1), budget, by, weight: Basis::PerSeat, curve: Curve::Linear, cap: None };
     round.share_out(budget, &mut table);
-    Ok(scores.iter().zip(table.passes).filter(|(_, passes)| *passes).map(|((option, _), _)| *option).collect())
+    let mut passes = table.passes.clone();
+    match method {
+        Method::GreedyNoSkip => passes.truncate(passes.iter().take_while(|passes| **passes).count()),
+        Method::EqualSharesAdd1 => passes = raise_shares(&round, ballots, &mut table)?,
+        _ => {}
+    }
+    Ok(scores.iter().zip(passes).filter(|(_, passes)| *passes).map(|((option, _), _)| *option).collect())
+}
+
+/// Raises the sum that is shared by a unit of money for each vote at a time, and returns the last winners that fit the real budget.
+///
+/// # Source
+/// `equalshares/add1` in `pabulib-checker` 1.0.8.
+fn raise_shares(round: &Round, ballots: &Ballots, table: &mut Table) -> Result<Vec<bool>, String> {
+    let lists = ballots.lists();
+    let step = lists.values().copied().sum::<Amount>().to_weight();
+    let mut passes = table.passes.clone();
+    let mut shared = round.budget.0 - round.budget.0 % step.0.max(1);
+    let max_steps = MAX_RAISED_CELLS / (table.requests.len() * lists.len()).max(MIN_CELLS_PER_STEP);
+    for _ in 0..max_steps {
+        if table.requests.iter().zip(&passes).all(|(request, passes)| *passes || request.count.yes.weight.0 == 0) {
+            return Ok(passes);
+        }
+        shared = shared.saturating_add(step.0);
+        round.share_out(Money(shared), table);
+        let funded = table.requests.iter().zip(&table.passes).filter(|(_, passes)| **passes);
+        if funded.map(|(request, _)| u128::from(request.cost.0)).sum::<u128>() > u128::from(round.budget.0) {
+            return Ok(passes);
+        }
+        passes.clone_from(&table.passes);
+    }
+    Err(format!("equal shares of so many ballots and options are raised at most {max_steps} times"))
 }
 
 fn add_approvals(ballots: &Ballots, scores: &[(u32, Amount)], table: &mut Table) -> Result<(), String> {

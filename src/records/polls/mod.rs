@@ -34,7 +34,9 @@ impl Method {
             Method::Sum => true,
             Method::Quadratic => proposal.ballots.iter().any(|ballot| matches!(ballot.choice, Choice::Split(_))),
             Method::RunOff | Method::Copeland | Method::CopelandWithTies | Method::Borda | Method::Stv => is_ranked(proposal),
-            Method::Greedy | Method::EqualShares => proposal.poll.budget.is_some(),
+            Method::Greedy | Method::GreedyNoSkip | Method::EqualShares | Method::EqualSharesAdd1 => {
+                proposal.poll.budget.is_some()
+            }
         }
     }
 
@@ -50,6 +52,12 @@ impl Method {
             Method::Stv => ("ranked polls", "are counted by the Scottish single transferable vote"),
             Method::Greedy => ("polls with a budget", "fund the options with the most votes, skipping those that no longer fit"),
             Method::EqualShares => ("polls with a budget", "are decided by the method of equal shares"),
+            Method::GreedyNoSkip => {
+                ("polls with a budget", "fund the options with the most votes, up to the first that does not fit")
+            }
+            Method::EqualSharesAdd1 => {
+                ("polls with a budget", "are decided by equal shares, which are raised until the budget is used")
+            }
         }
     }
 }
@@ -84,14 +92,14 @@ pub fn terms_under(proposal: &Proposal, rule: &Keys) -> PollTerms {
         method: rule.method.filter(|method| method.fits(proposal)).or(for_rankings).or(proposal.poll.method),
         seats: rule.seats.map(u32::from).or(proposal.poll.seats),
         budget: proposal.poll.budget.map(|own| rule.budget.map_or(own, Amount::from)),
-        costs: proposal.poll.costs.clone(),
+        ..proposal.poll.clone()
     }
 }
 
 impl PollTerms {
     /// Returns whether several options can win without a tie.
     pub fn has_several_winners(&self) -> bool {
-        self.budget.is_some() || self.seats.is_some_and(|seats| seats > 1)
+        self.budget.is_some() || self.min_score.is_some() || self.seats.is_some_and(|seats| seats > 1)
     }
 }
 
@@ -109,9 +117,15 @@ pub fn count(proposal: &Proposal, terms: &PollTerms, adjust: &dyn Fn(Amount) -> 
         Method::RunOff => ballots.run_off(),
         Method::Quadratic => ballots.quadratic(),
         Method::Copeland | Method::CopelandWithTies => ballots.copeland(method == Method::Copeland),
-        Method::Borda => ballots.borda(),
-        Method::Greedy | Method::EqualShares if is_ranked(proposal) => ballots.borda(),
-        Method::Sum | Method::Greedy | Method::EqualShares => ballots.sum(),
+        Method::Borda => ballots.borda(false),
+        Method::Sum => ballots.sum(),
+        Method::Greedy | Method::GreedyNoSkip | Method::EqualShares | Method::EqualSharesAdd1 => {
+            if is_ranked(proposal) {
+                ballots.borda(true)
+            } else {
+                ballots.sum()
+            }
+        }
         Method::Stv => {
             let (totals, winners) = ballots.stv(seats);
             elected = Some(winners);
@@ -120,10 +134,12 @@ pub fn count(proposal: &Proposal, terms: &PollTerms, adjust: &dyn Fn(Amount) -> 
     };
     let mut scores = Vec::from_iter(ballots.options.iter().copied().zip(totals));
     scores.sort_by_key(|(_, score)| Reverse(*score));
+    let eligible = &scores[..scores.partition_point(|(_, score)| *score >= terms.min_score.unwrap_or_default())];
+    let n_places = terms.seats.map_or(eligible.len(), |_| seats.min(eligible.len()));
     let winners = match (elected, terms.budget) {
         (Some(elected), _) => elected,
-        (None, Some(_)) => budget::funded(&ballots, &scores, terms, method)?,
-        (None, None) => best(&scores, seats),
+        (None, Some(_)) => budget::funded(&ballots, &eligible[..n_places], terms, method)?,
+        (None, None) => best(eligible, if terms.min_score.is_some() { n_places.max(1) } else { seats }),
     };
     Ok(PollResult { scores, winners })
 }

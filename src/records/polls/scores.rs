@@ -91,11 +91,13 @@ impl<'p> Ballots<'p> {
         votes.into_iter().map(Amount).collect()
     }
 
-    /// Gives the first of `n` options `n` points, the second one less, and one that is not ranked none.
-    pub fn borda(&self) -> Vec<Amount> {
+    /// Gives the first of `n` options `n` points, the second one less, and one that is not ranked none. With `is_by_length`, `n` is
+    /// the number of options on the ballot, as in Pabulib.
+    pub fn borda(&self, is_by_length: bool) -> Vec<Amount> {
         let mut points = vec![Amount::ZERO; self.options.len()];
         for (ranking, weight) in self.lists() {
-            for (at, n) in ranking.into_iter().zip((1..=self.options.len() as u128).rev()) {
+            let most = if is_by_length { ranking.len() } else { self.options.len() };
+            for (at, n) in ranking.into_iter().zip((1..=most as u128).rev()) {
                 points[at] += Amount(weight.0.saturating_mul(n));
             }
         }

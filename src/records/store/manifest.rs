@@ -33,6 +33,7 @@ pub struct StoredPoll {
     method: Option<Method>,
     seats: Option<u32>,
     budget: Option<Amount>,
+    min_score: Option<Amount>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     costs: Vec<Amount>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -41,15 +42,15 @@ pub struct StoredPoll {
 
 impl StoredPoll {
     fn of(proposal: &Proposal) -> StoredPoll {
-        let PollTerms { method, seats, budget, costs } = proposal.poll.clone();
+        let PollTerms { method, seats, budget, min_score, costs } = proposal.poll.clone();
         let stated_winners = proposal.stated_winners.iter().filter_map(|option| (*option).try_into().ok()).collect();
-        StoredPoll { proposal: proposal.id.clone(), method, seats, budget, costs, stated_winners }
+        StoredPoll { proposal: proposal.id.clone(), method, seats, budget, min_score, costs, stated_winners }
     }
 
     pub fn describe(self, proposal: &mut Proposal) {
-        let StoredPoll { method, seats, budget, costs, stated_winners, .. } = self;
+        let StoredPoll { method, seats, budget, min_score, costs, stated_winners, .. } = self;
         proposal.is_poll = true;
-        proposal.poll = PollTerms { method, seats, budget, costs };
+        proposal.poll = PollTerms { method, seats, budget, min_score, costs };
         proposal.stated_winners = stated_winners.into_iter().map(u32::from).collect();
     }
 }

@@ -1,10 +1,15 @@
 //! The exports that need no mapping. Each reader returns whether the table is of its format.
 
+mod anonymous;
+mod blt;
 mod governor;
+mod ledger;
 mod loomio;
+mod pabulib;
 mod snapshot;
 mod tally;
 
+pub use ledger::{Ledger, finish as finish_ledger};
 pub use loomio::read_poll as read_loomio_poll;
 pub use snapshot::SnapshotMark;
 
@@ -21,6 +26,9 @@ pub enum Origin {
     Snapshot(Box<snapshot::Stated>),
     Loomio(loomio::Export),
 }
+
+/// The bytes by which a format that is no table is recognised.
+const START_BYTES: usize = 8192;
 
 type Reader = fn(&Table, &Mapping, &mut Draft) -> Result<bool, Problems>;
 
@@ -74,4 +82,28 @@ pub fn read(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Result<bool,
         }
     }
     Ok(false)
+}
+
+/// Reads a file of a format that is no table. Returns the bytes of any other.
+pub fn read_text(file: &str, bytes: Vec<u8>, draft: &mut Draft) -> Result<Option<Vec<u8>>, Problems> {
+    // Byte order marks and the zeros of UTF-16 are left out.
+    let start = bytes.iter().take(START_BYTES).filter(|byte| byte.is_ascii() && **byte != 0);
+    let start = String::from_iter(start.map(|byte| char::from(*byte)));
+    let is_budget = pabulib::is_start(&start);
+    if !is_budget && !blt::is_start(&start, file) {
+        return Ok(Some(bytes));
+    }
+    let (text, is_guessed) =
+        folkmoot_model::input::decode(bytes).map_err(|found| crate::invalid(file, "text", &found, "save it as UTF-8 text"))?;
+    if is_guessed {
+        draft.note(file, "reading a file that is not UTF-8 as Windows-1252", "if names look wrong, save it as UTF-8");
+    }
+    let text = if text.contains('\n') { text } else { text.replace('\r', "\n") };
+    if is_budget {
+        pabulib::read(file, &text, draft)?
+    } else {
+        blt::read(file, &text, draft)?
+    }
+    draft.formats.insert(if is_budget { "Pabulib" } else { "BLT" });
+    Ok(None)
 }

@@ -1,8 +1,11 @@
 //! Imports and counts invented records through the library.
 
+mod ballot_files;
+mod governor;
 mod home_made;
 mod identity;
 mod loomio;
+mod nested;
 mod polls;
 mod snapshot;
 mod stated_results;

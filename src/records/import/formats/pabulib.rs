@@ -1,0 +1,273 @@
+//! The `.pb` file of a participatory budget, with the sections `META`, `PROJECTS` and `VOTES`. Nothing about a voter is copied.
+//!
+//! # Source
+//! Pabulib's own checker, `pabulib-checker` 1.0.8.
+
+use super::anonymous::{Pile, add_poll, stem};
+use crate::amount::Amount;
+use crate::ballot::Choice;
+use crate::import::draft::Draft;
+use crate::invalid;
+use crate::moment::Moment;
+use crate::record::{Method, Proposal};
+use csv::{ReaderBuilder, StringRecord};
+use folkmoot_model::scenario::Problems;
+use std::collections::{BTreeMap, BTreeSet};
+
+const SECTIONS: [&str; 3] = ["META", "PROJECTS", "VOTES"];
+
+const CUT_OFF_HINT: &str = "the file seems to be cut off: download it again";
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum VoteType {
+    Approval,
+    Ordinal,
+    Points,
+}
+
+/// Returns whether a file that starts with this text is Pabulib's.
+pub fn is_start(start: &str) -> bool {
+    let first = start.trim_start().split(['\n', '\r']).next().unwrap_or_default();
+    first.trim_matches([';', '"', ' ']).eq_ignore_ascii_case(SECTIONS[0])
+}
+
+/// A row with the header of its section.
+struct Line<'l> {
+    file: &'l str,
+    header: &'l StringRecord,
+    cells: &'l StringRecord,
+}
+
+impl Line<'_> {
+    fn text(&self, column: Option<usize>) -> &str {
+        column.and_then(|at| self.cells.get(at)).map(str::trim).filter(|text| *text != "None").unwrap_or_default()
+    }
+
+    fn error(&self, expected: &str, found: &str, hint: &str) -> Problems {
+        let line = self.cells.position().map_or(1, csv::Position::line);
+        invalid(&format!("{}:{line}", self.file), expected, found, hint)
+    }
+
+    fn amount(&self, column: Option<usize>) -> Result<Option<Amount>, Problems> {
+        let (Some(at), text @ [_, ..]) = (column, self.text(column).as_bytes()) else { return Ok(None) };
+        let text = String::from_utf8_lossy(text);
+        let wrong = || self.error(&format!("a number in the column `{}`", &self.header[at]), &format!("`{text}`"), NUMBER_HINT);
+        number(&text).map(Some).ok_or_else(wrong)
+    }
+
+    fn check_width(&self) -> Result<(), Problems> {
+        let n_headings = self.header.iter().filter(|heading| !heading.trim().is_empty()).count();
+        if self.cells.len() < n_headings || self.cells.iter().skip(self.header.len()).any(|cell| !cell.is_empty()) {
+            let hint = "the file may be cut off, or a cell with `;` lacks its quotes";
+            return Err(self.error(&format!("{n_headings} cells in this row"), &self.cells.len().to_string(), hint));
+        }
+        Ok(())
+    }
+}
+
+const NUMBER_HINT: &str = "write it as in `12500.5`, without marks between thousands";
+
+/// Older files have a decimal comma. Before three digits it might separate thousands.
+fn number(text: &str) -> Option<Amount> {
+    let may_be_thousands = text.split_once(',').is_some_and(|(_, decimals)| decimals.len() == 3);
+    Amount::parse(&text.replace(',', "."), 0).filter(|_| !may_be_thousands)
+}
+
+/// The positions of the columns that are read, in the section that has them.
+#[derive(Default)]
+struct Columns {
+    id: Option<usize>,
+    name: Option<usize>,
+    cost: Option<usize>,
+    score: Option<usize>,
+    selected: Option<usize>,
+    vote: Option<usize>,
+    points: Option<usize>,
+    strength: Option<usize>,
+}
+
+#[derive(Default)]
+struct Budget {
+    meta: BTreeMap<String, String>,
+    vote_type: Option<VoteType>,
+    columns: Columns,
+    poll: Proposal,
+    /// The option of each project's id.
+    options: BTreeMap<String, u32>,
+    voters: BTreeSet<String>,
+    piles: Vec<Pile>,
+}
+
+impl Budget {
+    fn meta(&self, key: &str) -> &str {
+        self.meta.get(key).map_or("", String::as_str)
+    }
+
+    fn stated(&self, key: &str, file: &str) -> Result<Option<Amount>, Problems> {
+        let wrong = |text| invalid(file, &format!("a number for `{key}` in `META`"), &format!("`{text}`"), NUMBER_HINT);
+        Some(self.meta(key)).filter(|text| !text.is_empty()).map(|text| number(text).ok_or_else(|| wrong(text))).transpose()
+    }
+
+    fn read_header(&mut self, section: usize, line: &Line) -> Result<(), Problems> {
+        self.vote_type = match self.meta("vote_type").to_lowercase().as_str() {
+            "approval" | "choose-1" => Some(VoteType::Approval),
+            "ordinal" => Some(VoteType::Ordinal),
+            "cumulative" | "scoring" => Some(VoteType::Points),
+            _ => None,
+        };
+        let find = |name: &str| line.cells.iter().position(|heading| heading.trim().eq_ignore_ascii_case(name));
+        self.columns = Columns {
+            id: if section == 1 { find("project_id").or(Some(0)) } else { find("voter_id") },
+            name: find("name"),
+            cost: find("cost"),
+            score: find(if self.vote_type == Some(VoteType::Approval) { "votes" } else { "score" }),
+            selected: find("selected"),
+            vote: find("vote"),
+            points: find("points"),
+            strength: find("vote_strength"),
+        };
+        let needs_points = section == 2 && self.vote_type == Some(VoteType::Points);
+        let needed = [("cost", section == 1), ("vote", section == 2), ("points", needs_points)];
+        let Some((missing, _)) = needed.into_iter().find(|(name, is_needed)| *is_needed && find(name).is_none()) else {
+            return Ok(());
+        };
+        let expected = format!("the column `{missing}` in `{}`", SECTIONS[section]);
+        Err(line.error(&expected, "none", "the line after a section's name holds its headings, between `;`"))
+    }
+
+    fn read_project(&mut self, line: &Line) -> Result<(), Problems> {
+        line.check_width()?;
+        let (id, name, option) = (line.text(self.columns.id), line.text(self.columns.name), self.poll.options.len() as u32 + 1);
+        if self.options.insert(id.to_owned(), option).is_some() {
+            return Err(line.error("each project once", &format!("`{id}` twice"), "give each project an id of its own"));
+        }
+        self.poll.options.push(if name.is_empty() || name == id { id.to_owned() } else { format!("{id}: {name}") });
+        let no_cost = || line.error(&format!("the cost of `{id}`"), "an empty cell", "fill it in");
+        self.poll.poll.costs.push(line.amount(self.columns.cost)?.ok_or_else(no_cost)?);
+        self.poll.stated_scores.push(line.amount(self.columns.score)?);
+        // 2 and 3 mark projects that a city's own rules have added.
+        if line.amount(self.columns.selected)?.is_some_and(|selected| selected > Amount::ZERO) {
+            self.poll.stated_winners.push(option);
+        }
+        Ok(())
+    }
+
+    fn read_vote(&mut self, line: &Line) -> Result<(), Problems> {
+        line.check_width()?;
+        let voter = line.text(self.columns.id);
+        if !voter.is_empty() && !self.voters.insert(voter.to_owned()) {
+            return Err(line.error("each voter once", &format!("`{voter}` twice"), "remove the copy, or give it another id"));
+        }
+        let list = |column| line.text(column).split(',').map(str::trim).filter(|item| !item.is_empty());
+        let unknown = |id| line.error("the id of a project", &format!("`{id}`"), "add it to `PROJECTS`, or correct the vote");
+        let options = list(self.columns.vote).map(|id| self.options.get(id).copied().ok_or_else(|| unknown(id)));
+        let mut options: Vec<u32> = options.collect::<Result<_, _>>()?;
+        let choice = if self.vote_type == Some(VoteType::Points)
+            || self.columns.points.is_some() && self.vote_type == Some(VoteType::Ordinal)
+        {
+            let points: Option<Vec<Amount>> = list(self.columns.points).map(|points| Amount::parse(points, 0)).collect();
+            let wrong = || {
+                let found = format!("`{}`", line.text(self.columns.points));
+                line.error("points from 0 for each project of the vote", &found, "correct the row")
+            };
+            let mut sums = BTreeMap::<u32, Amount>::new();
+            let points = points.filter(|points| points.len() == options.len()).ok_or_else(wrong)?;
+            options.into_iter().zip(points).for_each(|(option, points)| *sums.entry(option).or_default() += points);
+            Choice::Points(sums.into_iter().map(|(option, points)| (option, points.votes())).collect())
+        } else if self.vote_type == Some(VoteType::Ordinal) {
+            let mut named = BTreeSet::new();
+            options.retain(|option| named.insert(*option));
+            Choice::Ranked(options)
+        } else {
+            options.sort_unstable();
+            options.dedup();
+            Choice::Approved(options)
+        };
+        self.piles.push(Pile { choice, n_ballots: 1, weight: line.amount(self.columns.strength)? });
+        Ok(())
+    }
+
+    /// Sets the method, or the reason why the poll cannot be counted.
+    fn read_rule(&mut self, file: &str, draft: &mut Draft) -> Result<(), Problems> {
+        let rule = self.meta("rule").to_lowercase();
+        let method = match rule.as_str() {
+            "greedy" | "greedy-threshold" => Some(Method::Greedy),
+            "greedy-no-skip" => Some(Method::GreedyNoSkip),
+            "equalshares" => Some(Method::EqualShares),
+            "equalshares/add1" => Some(Method::EqualSharesAdd1),
+            "" | "unknown" | "greedy-custom" | "greedy-exclusive" => {
+                let what = if rule.is_empty() {
+                    "no rule".to_owned()
+                } else {
+                    format!("the rule `{rule}`, whose terms it does not state")
+                };
+                let hint = "the winners may differ from the real ones; see `comment` in the file";
+                draft.warn(file, &format!("counting greedily a budget with {what}"), hint);
+                Some(Method::Greedy)
+            }
+            _ => None,
+        };
+        let is_shared_equally = matches!(method, Some(Method::EqualShares | Method::EqualSharesAdd1));
+        let has_default = self.vote_type == Some(VoteType::Points) && !["", "0"].contains(&self.meta("default_score"));
+        let reason = match self.vote_type {
+            None => Some(format!("the `vote_type` `{}` is not known", self.meta("vote_type"))),
+            _ if method.is_none() => Some(format!("the rule `{rule}` is not known")),
+            Some(VoteType::Ordinal | VoteType::Points) if is_shared_equally => {
+                Some(format!("the rule `{rule}` is known only for approval ballots"))
+            }
+            _ => has_default.then(|| "a `default_score` other than 0 is not known".to_owned()),
+        };
+        (self.poll.unsupported, self.poll.poll.method) = (reason, method);
+        self.poll.poll.min_score = self.stated("min_project_score_threshold", file)?;
+        let no_budget = || invalid(file, "`budget` in `META`", "none", "add a line such as `budget;100000`");
+        self.poll.poll.budget = Some(self.stated("budget", file)?.ok_or_else(no_budget)?);
+        Ok(())
+    }
+}
+
+/// Reads a date such as `30.06.2020`; a year alone is none.
+fn date(text: &str) -> Option<Moment> {
+    Moment::parse_date(&Vec::from_iter(text.rsplit('.')).join("-")).filter(|_| text.len() == "30.06.2020".len())
+}
+
+pub fn read(file: &str, text: &str, draft: &mut Draft) -> Result<(), Problems> {
+    let mut reader = ReaderBuilder::new().delimiter(b';').has_headers(false).flexible(true).from_reader(text.as_bytes());
+    let (mut budget, mut cells, mut header) = (Budget::default(), StringRecord::new(), StringRecord::new());
+    let mut n_sections = 0;
+    // Text is valid UTF-8 and rows may have any length, so reading cannot fail.
+    while reader.read_record(&mut cells).unwrap_or(false) {
+        let line = Line { file, header: &header, cells: &cells };
+        let is_alone = cells.iter().skip(1).all(|cell| cell.trim().is_empty());
+        let section = SECTIONS.iter().position(|name| is_alone && name.eq_ignore_ascii_case(line.text(Some(0))));
+        match (section, n_sections) {
+            (Some(section), _) if section == n_sections => (n_sections, header) = (section + 1, StringRecord::new()),
+            (Some(section), _) => {
+                let (found, hint) = (format!("`{}` out of turn", SECTIONS[section]), "put each budget into a file of its own");
+                return Err(line.error("the sections `META`, `PROJECTS` and `VOTES`", &found, hint));
+            }
+            _ if is_alone && line.text(Some(0)).is_empty() => {}
+            (_, 0 | 1) => drop(budget.meta.insert(line.text(Some(0)).to_lowercase(), line.text(Some(1)).to_owned())),
+            _ if header.is_empty() => {
+                budget.read_header(n_sections - 1, &line)?;
+                header.clone_from(&cells);
+            }
+            (_, 2) => budget.read_project(&line)?,
+            _ => budget.read_vote(&line)?,
+        }
+    }
+    if n_sections < SECTIONS.len() || header.is_empty() {
+        return Err(invalid(file, "the section `VOTES`", "the end of the file", CUT_OFF_HINT));
+    }
+    budget.read_rule(file, draft)?;
+    let n_projects = budget.poll.options.len();
+    if let Some(stated) = budget.stated("num_projects", file)?.filter(|stated| stated.0 != n_projects as u128 * Amount::ONE.0) {
+        draft.warn(file, &format!("`num_projects` is {stated}, but {n_projects} are listed"), "check that none is missing");
+    }
+    let (opens, closes, n_ballots) =
+        (date(budget.meta("date_begin")), date(budget.meta("date_end")), budget.stated("num_votes", file)?);
+    if budget.poll.stated_scores.iter().all(Option::is_none) {
+        budget.poll.stated_scores.clear();
+    }
+    add_poll(file, Proposal { id: stem(file).to_owned(), opens, closes, ..budget.poll }, budget.piles, n_ballots, draft);
+    Ok(())
+}

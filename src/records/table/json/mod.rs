@@ -1,0 +1,265 @@
+//! Finds the lists of objects in JSON or JSON Lines, and presents each object as a row. Numbers keep all their digits.
+
+mod nested;
+
+use super::{Body, Table, Visitor};
+use folkmoot_model::scenario::Problems;
+use serde::de::{Deserialize, Deserializer, MapAccess};
+use serde_json::value::RawValue;
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+
+/// The objects of a list.
+#[derive(Default)]
+pub struct Rows<'t> {
+    /// Each with its key, if they come from an object of objects.
+    objects: Vec<(Option<Cow<'t, str>>, &'t RawValue)>,
+    /// The key under which the list was found.
+    key: Option<Cow<'t, str>>,
+    /// The object with that key, unless it is a row itself.
+    parent: Option<&'t RawValue>,
+    /// If it is given, the rows are the items of lists inside the objects.
+    nesting: Option<nested::Nesting>,
+}
+
+impl Rows<'_> {
+    pub fn is_empty(&self) -> bool {
+        self.objects.is_empty()
+    }
+}
+
+impl Table<'_> {
+    /// Returns the JSON key under which its rows are listed.
+    pub fn list_key(&self) -> Option<&str> {
+        if let Body::Json(rows) = &self.body { rows.key.as_deref() } else { None }
+    }
+}
+
+/// The column of the keys of an object of objects.
+const KEY_COLUMN: &str = "key";
+
+/// Keys under which APIs wrap their answers.
+const WRAPPERS: [&str; 6] = ["data", "result", "votes", "proposals", "proposal", "pageInfo"];
+
+/// Levels of nesting that are followed.
+const MAX_DEPTH: usize = 6;
+
+/// An object with a path of more bytes is kept as one value: each column inside it would repeat the path.
+const MAX_PREFIX: usize = 500;
+
+/// The different paths that the objects of one list may have.
+const MAX_COLUMNS: usize = 100_000;
+
+/// The entries of an object, in the order of the file.
+struct Entries<'t>(Vec<(Cow<'t, str>, &'t RawValue)>);
+
+impl<'t> Deserialize<'t> for Entries<'t> {
+    fn deserialize<D: Deserializer<'t>>(deserializer: D) -> Result<Entries<'t>, D::Error> {
+        struct InOrder;
+        impl<'t> serde::de::Visitor<'t> for InOrder {
+            type Value = Entries<'t>;
+
+            fn expecting(&self, out: &mut std::fmt::Formatter) -> std::fmt::Result {
+                out.write_str("an object")
+            }
+
+            fn visit_map<M: MapAccess<'t>>(self, mut map: M) -> Result<Entries<'t>, M::Error> {
+                let mut entries = Vec::with_capacity(8);
+                while let Some((key, value)) = map.next_entry::<&RawValue, &RawValue>()? {
+                    entries.push((text_of(key), value));
+                }
+                Ok(Entries(entries))
+            }
+        }
+        deserializer.deserialize_map(InOrder)
+    }
+}
+
+fn is_object(value: &RawValue) -> bool {
+    value.get().starts_with('{')
+}
+
+fn is_list(value: &RawValue) -> bool {
+    value.get().starts_with('[')
+}
+
+fn entries(value: &RawValue) -> Vec<(Cow<'_, str>, &RawValue)> {
+    serde_json::from_str(value.get()).map_or_else(|_| Vec::new(), |Entries(entries)| entries)
+}
+
+fn elements(text: &str) -> Vec<&RawValue> {
+    serde_json::from_str(text).unwrap_or_default()
+}
+
+/// Returns a string without its quotes, nothing for null, and any other value as it is written.
+fn text_of(value: &RawValue) -> Cow<'_, str> {
+    match value.get() {
+        "null" => "".into(),
+        text if !text.starts_with('"') => text.into(),
+        text if !text.contains('\\') => text[1..text.len() - 1].trim().into(),
+        text => serde_json::from_str::<String>(text).unwrap_or_default().trim().to_owned().into(),
+    }
+}
+
+/// Returns the items of a cell that holds a list, as JSON or Python writes it.
+pub fn parse_list(cell: &str) -> Vec<String> {
+    let items = |text: &str| elements(text).into_iter().map(|item| text_of(item).into_owned()).collect::<Vec<String>>();
+    Some(items(cell)).filter(|items| !items.is_empty()).unwrap_or_else(|| items(&cell.replace('\'', "\"")))
+}
+
+/// Returns the entries of the object in a cell, or of each object of the list in it.
+pub fn parse_objects(cell: &str) -> Vec<BTreeMap<String, String>> {
+    let objects = if cell.starts_with('[') { elements(cell) } else { Vec::from_iter(serde_json::from_str::<&RawValue>(cell)) };
+    objects
+        .into_iter()
+        .map(|object| entries(object).into_iter().map(|(key, value)| (key.into_owned(), text_of(value).into_owned())).collect())
+        .collect()
+}
+
+/// Returns the columns and rows of each table in the text.
+pub fn find_tables<'t>(file: &str, text: &'t str) -> Result<Vec<(Vec<String>, Rows<'t>)>, Problems> {
+    let values = serde_json::Deserializer::from_str(text).into_iter::<&RawValue>().collect::<Result<Vec<_>, _>>();
+    let values = values.map_err(|error| {
+        let (place, message) = (format!("{file}:{}:{}", error.line(), error.column()), error.to_string());
+        match error.is_eof() {
+            true => {
+                crate::invalid(&place, "more JSON", "the end of the file", "the file is cut off: export or download it again")
+            }
+            false => {
+                let found = format!("an error: {}", message.split(" at line ").next().unwrap_or_default());
+                crate::invalid(&place, "valid JSON", &found, "correct it, or export the file again")
+            }
+        }
+    })?;
+    let mut tables = Vec::new();
+    if let [value] = values[..] {
+        collect(value, 0, &mut tables)
+    } else {
+        collect_list(values, 0, &mut tables)
+    }
+    tables.into_iter().map(|rows| Ok((columns_of(file, &rows.objects)?.names, rows))).collect()
+}
+
+fn collect<'t>(value: &'t RawValue, depth: usize, tables: &mut Vec<Rows<'t>>) {
+    if depth > MAX_DEPTH {
+        return;
+    } else if is_list(value) {
+        return collect_list(elements(value.get()), depth, tables);
+    }
+    let (entries, n_before) = (entries(value), tables.len());
+    let is_keyed = |(key, value): &(Cow<str>, &RawValue)| is_object(value) && !WRAPPERS.contains(&key.as_ref());
+    if !entries.is_empty() && entries.iter().all(is_keyed) {
+        let objects = entries.into_iter().map(|(key, value)| (Some(key), value)).collect();
+        return tables.push(Rows { objects, ..Rows::default() });
+    }
+    let is_row = entries.iter().any(|(key, _)| key == "id" || key == "onchainId");
+    for (key, inner) in entries.into_iter().filter(|(key, _)| !is_row || WRAPPERS.contains(&key.as_ref()) && key != "proposal") {
+        let n_found = tables.len();
+        collect(inner, depth + 1, tables);
+        if let ([rows], true) = (&mut tables[n_found..], is_list(inner)) {
+            (rows.key, rows.parent) = (Some(key), Some(value).filter(|_| !is_row));
+        }
+    }
+    if is_object(value) && (is_row || tables.len() == n_before) {
+        tables.push(Rows { objects: vec![(None, value)], ..Rows::default() });
+    }
+}
+
+/// Takes a list of objects as a table, and looks into each page of a list of pages.
+fn collect_list<'t>(mut items: Vec<&'t RawValue>, depth: usize, tables: &mut Vec<Rows<'t>>) {
+    let is_page = |item: &&RawValue| {
+        let entries = entries(item);
+        let has = |wanted: &&str| entries.iter().any(|(key, _)| key == wanted);
+        is_list(item) || entries.len() == 1 && WRAPPERS.iter().any(has) || ["next", "results"].iter().all(has)
+    };
+    items.retain(|item| item.get() != "null");
+    if items.first().is_some_and(is_page) {
+        items.into_iter().for_each(|page| collect(page, depth + 1, tables));
+    } else if items.iter().all(|item| is_object(item)) {
+        tables.push(Rows { objects: items.into_iter().map(|item| (None, item)).collect(), ..Rows::default() });
+    }
+}
+
+/// Visits each value of an object, and those of the objects in it, under its dotted path after `path`, which is left as it was. An
+/// object whose keys are numbers is data, such as a split ballot, and stays one value.
+fn flatten<'t>(object: &'t RawValue, path: &mut String, depth: usize, visit: &mut dyn FnMut(&str, &'t RawValue)) {
+    let start = path.len();
+    for (key, value) in entries(object).into_iter().filter(|(key, _)| depth == 0 || key.parse::<u64>().is_err()) {
+        path.push_str(&key);
+        visit(path, value);
+        if is_object(value) && depth < MAX_DEPTH && path.len() <= MAX_PREFIX {
+            path.push('.');
+            flatten(value, path, depth + 1, visit);
+        }
+        path.truncate(start);
+    }
+}
+
+/// Columns in the order in which they first appear.
+#[derive(Default)]
+struct Columns {
+    names: Vec<String>,
+    positions: BTreeMap<String, usize>,
+    /// The position after the last that was found: most objects have the same keys in the same order.
+    expected: usize,
+}
+
+impl Columns {
+    fn position(&mut self, path: &str) -> Option<usize> {
+        let expected = if self.expected < self.names.len() { self.expected } else { 0 };
+        let is_expected = self.names.get(expected).is_some_and(|name| name == path);
+        let position = if is_expected { expected } else { *self.positions.get(path)? };
+        self.expected = position + 1;
+        Some(position)
+    }
+
+    fn add(&mut self, path: &str) {
+        if self.position(path).is_none() && self.names.len() <= MAX_COLUMNS {
+            self.positions.insert(path.to_owned(), self.names.len());
+            self.names.push(path.to_owned());
+        }
+    }
+
+    fn check(&self, file: &str) -> Result<(), Problems> {
+        let Some(last) = self.names.get(MAX_COLUMNS) else { return Ok(()) };
+        let (expected, found) = (format!("at most {MAX_COLUMNS} different keys in a list"), format!("more, such as `{last}`"));
+        Err(crate::invalid(file, &expected, &found, "export names and ids as values rather than as keys, or leave them out"))
+    }
+}
+
+fn columns_of(file: &str, objects: &[(Option<Cow<str>>, &RawValue)]) -> Result<Columns, Problems> {
+    let (mut columns, mut path) = (Columns::default(), String::new());
+    if matches!(objects, [(Some(_), _), ..]) {
+        columns.add(KEY_COLUMN);
+    }
+    for (_, object) in objects {
+        flatten(object, &mut path, 0, &mut |path, _| columns.add(path));
+        columns.check(file)?;
+    }
+    Ok(columns)
+}
+
+fn fill(cell: &mut String, value: &RawValue) {
+    text_of(value).as_ref().clone_into(cell);
+}
+
+pub fn for_each(rows: &Rows, names: &[String], cells: &mut [String], visit: Visitor) -> Result<(), Problems> {
+    if let Some(nesting) = &rows.nesting {
+        return nesting.for_each(rows, cells, visit);
+    }
+    let (mut columns, mut path, mut filled) = (Columns::default(), String::new(), Vec::<usize>::new());
+    names.iter().for_each(|name| columns.add(name));
+    for ((key, object), number) in rows.objects.iter().zip(1..) {
+        // Clearing every cell would take rows times columns steps where each object has its own keys.
+        filled.drain(..).for_each(|at| cells[at].clear());
+        key.iter().for_each(|key| key.as_ref().clone_into(&mut cells[0]));
+        flatten(object, &mut path, 0, &mut |path, value| {
+            if let Some(at) = columns.position(path) {
+                fill(&mut cells[at], value);
+                filled.push(at);
+            }
+        });
+        visit(cells, number)?;
+    }
+    Ok(())
+}
