@@ -34,4 +34,6 @@ pub mod input;
 #[doc(hidden)]
 pub mod markdown;
 #[doc(hidden)]
+pub mod table;
+#[doc(hidden)]
 pub mod workbook;

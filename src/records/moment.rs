@@ -1,18 +1,11 @@
 //! The times in a record: dates, Unix times and block numbers.
 
-use chrono::{DateTime, NaiveDate, NaiveDateTime, NaiveTime};
+use crate::table::{Orders, Written};
+use chrono::{DateTime, NaiveTime};
 use std::fmt;
 
-/// Numbers from here on are Unix times (September 2001), and smaller ones block numbers.
-const FIRST_UNIX_TIME: f64 = 1e9;
-
-/// Unix times from here on are in milliseconds.
-const FIRST_MILLISECOND_TIME: f64 = 1e12;
-
-/// Formats that have one meaning.
-const TIME_FORMATS: [&str; 6] =
-    ["%Y-%m-%dT%H:%M:%S%.f", "%Y-%m-%d %H:%M:%S%.f", "%Y-%m-%dT%H:%M", "%Y-%m-%d %H:%M", "%d.%m.%Y %H:%M:%S", "%d.%m.%Y %H:%M"];
-const DATE_FORMATS: [&str; 6] = ["%Y-%m-%d", "%Y/%m/%d", "%d.%m.%Y", "%d %B %Y", "%d-%B-%Y", "%B %d, %Y"];
+/// The day of a spreadsheet on which 1970 begins.
+const FIRST_UNIX_DAY: f64 = 25_569.0;
 
 /// When something happened.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -23,39 +16,42 @@ pub enum Moment {
 }
 
 impl Moment {
-    /// Reads a cell, with the user's `strftime` format if there is one. A time without a zone is UTC.
-    pub fn parse(text: &str, format: Option<&str>) -> Option<Moment> {
-        if let Some(moment) = format.and_then(|format| parse_as(text, format)) {
-            return Some(moment);
-        } else if let Some(block) = text.strip_prefix("block ") {
-            return block.parse().ok().map(Moment::Block);
-        }
-        match text.parse::<f64>() {
-            Ok(number) if (0.0..FIRST_UNIX_TIME).contains(&number) => Some(Moment::Block(number as u64)),
-            Ok(number) if (FIRST_UNIX_TIME..FIRST_MILLISECOND_TIME).contains(&number) => Moment::at(number as i64),
-            Ok(number) if number >= FIRST_MILLISECOND_TIME => Moment::at((number / 1e3) as i64),
-            Ok(_) => None,
-            Err(_) => Moment::parse_date(text),
-        }
-    }
+    /// Numbers from here on are Unix times (September 2001), and smaller ones blocks or days.
+    pub const FIRST_UNIX_TIME: f64 = 1e9;
 
-    /// Reads a date, with or without a time of day.
+    /// Reads a date that has one meaning by itself, with or without a time of day.
     pub fn parse_date(text: &str) -> Option<Moment> {
-        if let Ok(time) =
-            DateTime::parse_from_rfc3339(text).or_else(|_| DateTime::parse_from_str(text, "%Y-%m-%d %H:%M:%S%.f %#z"))
-        {
-            return Moment::at(time.timestamp());
-        }
-        let text = text.trim_end_matches(" UTC");
-        TIME_FORMATS.iter().chain(&DATE_FORMATS).find_map(|format| parse_as(text, format))
+        Moment::at(Written::parse(text)?.under(Orders::ALL)?)
     }
 
-    /// Reads a date that is a number: `20240314`, or a spreadsheet's count of days, in which 1970 begins at 25 569.
-    pub fn of_day_number(number: u64) -> Option<Moment> {
-        match number {
-            10_000..100_000 => Moment::at((number as i64 - 25_569) * 86_400),
-            _ => parse_as(&number.to_string(), "%Y%m%d"),
+    /// Returns the block, if the number is whole.
+    pub fn of_block(number: f64) -> Option<Moment> {
+        (number >= 0.0 && number.fract() == 0.0).then_some(Moment::Block(number as u64))
+    }
+
+    /// Reads seconds since 1970, or their thousandths, millionths or billionths. As one of those, `202403141800` and `20240314180000`
+    /// would lie centuries ahead.
+    pub fn of_unix_time(number: f64) -> Option<Moment> {
+        if (1e11..1e12).contains(&number) || (1e13..1e14).contains(&number) {
+            return Moment::of_digits(&number.to_string());
         }
+        let per_second = [1.0, 1e3, 1e6, 1e9].into_iter().find(|per_second| number / per_second < 1e11)?;
+        Moment::at((number / per_second) as i64)
+    }
+
+    /// Reads a date that is a number: `20240314`, or a spreadsheet's count of days, whose fraction is the time of day.
+    pub fn of_day_number(number: f64) -> Option<Moment> {
+        match number {
+            10_000.0..100_000.0 => Moment::at(((number - FIRST_UNIX_DAY) * 86_400.0).round() as i64),
+            19_000_000.0..21_000_000.0 => Moment::of_digits(&number.to_string()),
+            _ => None,
+        }
+    }
+
+    /// Reads a date without separators.
+    pub fn of_digits(text: &str) -> Option<Moment> {
+        let formats = ["%Y%m%d", "%Y%m%d%H%M", "%Y%m%d%H%M%S", "%Y%m%dT%H%M%S", "%Y%m%dT%H%M%S%#z"];
+        Moment::at(formats.iter().find_map(|format| Written::parse_as(text, format))?.under(Orders::ALL)?)
     }
 
     /// Returns the time, if it lies in the years 1000 to 9999: `01/02/03` is no date of the year 1.
@@ -70,11 +66,6 @@ impl Moment {
     }
 }
 
-fn parse_as(text: &str, format: &str) -> Option<Moment> {
-    let date = || NaiveDate::parse_from_str(text, format).map(|date| date.and_time(NaiveTime::MIN));
-    Moment::at(NaiveDateTime::parse_from_str(text, format).or_else(|_| date()).ok()?.and_utc().timestamp())
-}
-
 impl fmt::Display for Moment {
     fn fmt(&self, out: &mut fmt::Formatter) -> fmt::Result {
         match *self {
@@ -83,33 +74,6 @@ impl fmt::Display for Moment {
                 time if time.time() == NaiveTime::MIN => write!(out, "{}", time.date()),
                 time => write!(out, "{}T{}Z", time.date(), time.time()),
             },
-        }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_time_with_one_meaning_is_read_and_written_back() {
-        for (text, format, read) in [
-            ("1681954050", None, Some("2023-04-20T01:27:30Z")),
-            ("1681954050000", None, Some("2023-04-20T01:27:30Z")),
-            ("2021-12-31T23:33:17.000+01:00", None, Some("2021-12-31T22:33:17Z")),
-            ("2021-12-31 23:33:17.000 UTC", None, Some("2021-12-31T23:33:17Z")),
-            ("31.12.2021", None, Some("2021-12-31")),
-            ("3 March 2024", None, Some("2024-03-03")),
-            ("22039802", None, Some("block 22039802")),
-            ("01/02/2024", None, None),
-            ("01/02/03", None, None),
-            ("01/02/2024", Some("%d/%m/%Y"), Some("2024-02-01")),
-            ("1e30", None, None),
-            ("NaN", None, None),
-        ] {
-            let moment = Moment::parse(text, format);
-            assert_eq!(moment.map(|moment| moment.to_string()).as_deref(), read, "{text}");
-            assert_eq!(read.and_then(|read| Moment::parse(read, None)), moment, "{text}");
         }
     }
 }

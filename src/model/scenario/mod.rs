@@ -95,7 +95,6 @@ pub use file::{MECHANISMS, ratio_of};
 #[doc(hidden)]
 pub use later_keys::identifying_text;
 pub use load::{Template, portable, unreadable};
-pub(crate) use register::is_blank;
 pub use register::{Chosen, Figure, NAMED_TWICE, PointTable, Register, TableText, and_alike, repeated};
 pub use resource_demand::{in_bytes, overflows};
 

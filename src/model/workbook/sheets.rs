@@ -2,7 +2,7 @@
 
 use super::{MAX_COLUMNS, MAX_SHEETS, MAX_TEXT_BYTES, MAX_WORKBOOK_CELLS, Position, Refusal, Sheet, Workbook};
 use crate::input::MAX_CELL_BYTES;
-use crate::scenario::is_blank;
+use crate::table::is_blank;
 use std::collections::BTreeMap;
 use std::iter::repeat_n;
 use std::ops::Range;

@@ -2,7 +2,7 @@
 
 use super::{MAX_TEXT_BYTES, MAX_WORKBOOK_CELLS, Refusal};
 use crate::input::MAX_CELL_BYTES;
-use crate::scenario::Figure;
+use crate::table::Figure;
 use chrono::{DateTime, Datelike, NaiveTime};
 use std::borrow::Cow;
 use std::collections::BTreeMap;

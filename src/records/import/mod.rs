@@ -28,7 +28,7 @@ pub use summary::{DifferingResult, ImportSummary};
 use crate::record::Record;
 use crate::rule::{Counts, Rules};
 use crate::store::{self, StoredPoll};
-use crate::table::{Content, Notation, Table, plain_name};
+use crate::table::{Content, Notation, Table, Writer, plain_name};
 use crate::{invalid, settings};
 use draft::Draft;
 use folkmoot_model::input::{Limit, decode};
@@ -227,24 +227,28 @@ fn read_file(file: &str, bytes: Vec<u8>, mapping: &Mapping, draft: &mut Draft) -
         return sheets::read(file, bytes, &score, notation, mapping, draft);
     }
     let content = Content::decode(bytes, file, &score, &mut draft.notes)?;
-    read_tables(file, &content.tables(file, &score, notation)?, mapping, draft)
+    let tables = content.tables(file, &score, notation)?;
+    if mapping.is_stored && decimal_mark.is_some() {
+        tables.iter().for_each(|table| table.set_writer(Writer::Record));
+    }
+    read_tables(file, &tables, mapping, draft)
 }
 
 /// Adds the tables of a file or sheet to the draft. Returns why they are of no use, if none is known.
 fn read_tables(file: &str, tables: &[Table], mapping: &Mapping, draft: &mut Draft) -> Result<Option<Problem>, Problems> {
     draft.sources.begin(file);
-    if read_export(file, mapping, draft, &|draft| formats::read_loomio_poll(tables, mapping, draft))? {
-        return Ok(None);
-    }
-    let mut is_known = false;
-    for table in tables {
+    let is_poll = read_export(file, mapping, draft, &|draft| formats::read_loomio_poll(tables, mapping, draft))?;
+    let mut is_known = is_poll;
+    for table in tables.iter().filter(|_| !is_poll) {
         is_known |= read_table(table, mapping, draft)?;
         for headings in mapped_headings(mapping) {
             let Some(nested) = table.nested(&headings)? else { continue };
             draft.sources.begin(table.file);
             is_known |= spreadsheet::read_mapped(&nested, mapping, draft)?;
+            nested.move_notes(&mut draft.notes);
         }
     }
+    tables.iter().for_each(|table| table.move_notes(&mut draft.notes));
     let widest = tables.iter().max_by_key(|table| table.columns.len());
     Ok((!is_known && !widest.is_some_and(Table::is_empty_list)).then(|| foreign(file, widest, mapping)))
 }

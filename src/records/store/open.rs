@@ -5,7 +5,7 @@ use super::{BALLOTS, HOLDERS, LEFT_OUT, PROBLEMS, PROPOSALS, RULE};
 use crate::import::{Imported, import_stored};
 use crate::record::{Discrepancy, Proposal, Record};
 use crate::rule::Rules;
-use crate::table::{Content, Notation};
+use crate::table::{Content, Notation, Writer};
 use crate::{invalid, settings};
 use folkmoot_model::input::Limit;
 use folkmoot_model::scenario::{Problem, Problems};
@@ -91,6 +91,7 @@ fn read_problems(path: &Path, proposals: &mut [Proposal]) -> Result<(), Problems
     let positions: BTreeMap<String, usize> = proposals.iter().map(|it| it.id.clone()).zip(0..).collect();
     let notation = Notation { decimal_mark: super::decimal_mark(&bytes), ..Notation::default() };
     for table in Content::decode(bytes, &file, &score, &mut Vec::new())?.tables(&file, &score, notation)? {
+        table.set_writer(Writer::Record);
         let [id, problem, stated, found] = ["proposal", "problem", "stated", "found"].map(|name| table.column(name));
         table.for_each(|row| {
             let Some(proposal) = positions.get(row.text(id)).map(|at| &mut proposals[*at]) else { return Ok(()) };

@@ -1,20 +1,38 @@
 //! Rows with named columns, from CSV, a workbook or JSON. Rows are parsed one at a time, so a file takes little more memory than its
 //! size.
 
-mod delimited;
+mod columns;
+mod dates;
 mod json;
 mod row;
+mod sections;
+mod skipped;
+mod times;
 
+pub use dates::{Orders, Written};
+pub use folkmoot_model::table::Score;
 pub use json::{parse_list, parse_objects};
 pub use row::Row;
 
-use crate::moment::Moment;
 use folkmoot_model::input::decode;
-use folkmoot_model::scenario::{Figure, Problem, Problems, TableText};
-use std::cell::OnceCell;
+use folkmoot_model::scenario::{Problem, Problems};
+use folkmoot_model::table::{Cells, DecimalMark, MAX_COLUMNS, TableText, Unreadable};
+use std::cell::{Cell, OnceCell, RefCell};
 
-/// Rates a cell as the name of a column: 0 if it is unknown.
-pub type Score<'s> = &'s dyn Fn(&str) -> usize;
+/// Rows of a table whose skipping is noted.
+const MAX_SKIPPED_NOTES: usize = 10;
+
+/// Who wrote a table, as far as it is known.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub enum Writer {
+    /// Anybody, with any program.
+    #[default]
+    Unknown,
+    /// A known platform, whose point comes before decimals unless a spreadsheet has visibly changed that.
+    Export,
+    /// Folkmoot: every row is data, and every cell is as it was written.
+    Record,
+}
 
 /// How the user says that numbers and times are written.
 #[derive(Clone, Copy, Default)]
@@ -53,21 +71,28 @@ impl Content {
 
     /// Returns its tables: the lists of objects in JSON, the sections of a Loomio poll, or else the one table.
     pub fn tables<'t>(&'t self, file: &'t str, score: Score, notation: Notation<'t>) -> Result<Vec<Table<'t>>, Problems> {
-        let table = |(columns, body)| Table { file, columns, body, notation, inferred_mark: OnceCell::new() };
-        Ok(match self {
+        match self {
             Content::Json(text) => {
-                json::find_tables(file, text)?.into_iter().map(|(columns, rows)| table((columns, Body::Json(rows)))).collect()
+                let tables = json::find_tables(file, text)?.into_iter();
+                tables.map(|(columns, rows)| Table::new(file, columns, Body::Json(rows), notation)).collect()
             }
             Content::Delimited(text) => {
-                let sections = delimited::find_sections(file, text, score)?.into_iter();
-                sections.map(|(columns, rows)| table((columns, Body::Delimited(rows)))).collect()
+                let table = |section: sections::Section<'t>| {
+                    Table::new(file, section.rows.header.filled().to_vec(), Body::Delimited(section), notation)
+                };
+                let mut tables: Vec<Table> =
+                    sections::find(file, text, score)?.into_iter().map(table).collect::<Result<_, _>>()?;
+                if let [table] = &mut tables[..] {
+                    table.find_twins(score);
+                }
+                Ok(tables)
             }
-        })
+        }
     }
 }
 
 enum Body<'t> {
-    Delimited(delimited::Rows<'t>),
+    Delimited(sections::Section<'t>),
     Json(json::Rows<'t>),
 }
 
@@ -78,10 +103,72 @@ pub struct Table<'t> {
     pub columns: Vec<String>,
     body: Body<'t>,
     notation: Notation<'t>,
-    inferred_mark: OnceCell<Option<char>>,
+    writer: Cell<Writer>,
+    /// The columns in which a row may be called a total.
+    label_columns: Vec<usize>,
+    /// Pairs of columns with the same known heading.
+    twins: Vec<(usize, usize)>,
+    surveys: Vec<columns::Survey>,
+    shared_mark: OnceCell<DecimalMark>,
+    shared_orders: OnceCell<Orders>,
+    notes: RefCell<Vec<Problem>>,
 }
 
-impl Table<'_> {
+impl<'t> Table<'t> {
+    fn new(file: &'t str, columns: Vec<String>, body: Body<'t>, notation: Notation<'t>) -> Result<Table<'t>, Problems> {
+        if columns.len() > MAX_COLUMNS {
+            return Err(Unreadable::TooMany(MAX_COLUMNS, "columns").problem(file).into());
+        }
+        let is_label = |at: &usize| skipped::LABEL_COLUMNS.contains(&plain_name(&columns[*at]).as_str());
+        Ok(Table {
+            label_columns: (0..columns.len()).filter(is_label).take(skipped::LABEL_COLUMNS.len()).collect(),
+            surveys: columns.iter().map(|_| columns::Survey::default()).collect(),
+            file,
+            columns,
+            body,
+            notation,
+            writer: Cell::default(),
+            twins: Vec::new(),
+            shared_mark: OnceCell::new(),
+            shared_orders: OnceCell::new(),
+            notes: RefCell::default(),
+        })
+    }
+
+    /// Finds the known headings that appear twice. Joined tables each bring an `id`.
+    fn find_twins(&mut self, score: Score) {
+        let mut firsts = std::collections::BTreeMap::new();
+        for (at, heading) in self.columns.iter().enumerate().filter(|(_, heading)| score(heading) > 0 && *heading != "id") {
+            let first = *firsts.entry(heading).or_insert(at);
+            self.twins.extend((first != at).then_some((first, at)));
+        }
+    }
+
+    /// Says who wrote the table, unless it is known to be a record's own.
+    pub fn set_writer(&self, writer: Writer) {
+        if self.writer.get() != Writer::Record {
+            self.writer.set(writer);
+        }
+    }
+
+    /// Adds what was assumed, doubted or skipped while the rows were read to `notes`. What many files have in common is said thrice.
+    pub fn move_notes(&self, notes: &mut Vec<Problem>) {
+        for note in self.notes.take() {
+            let n_alike = notes.iter().filter(|other| other.hint == note.hint && other.file != note.file).count();
+            if n_alike < 3 && !notes.iter().any(|other| other.message == note.message) {
+                notes.push(note);
+            }
+        }
+    }
+
+    fn note(&self, message: String, hint: &str) {
+        self.notes.borrow_mut().push(Problem::of_file(self.file, message).hint(hint).note());
+    }
+
+    fn warn(&self, message: String, hint: &str) {
+        self.notes.borrow_mut().push(Problem::of_file(self.file, message).hint(hint).warning());
+    }
+
     /// Returns the column that the user means by a name: in the same case if there is one, or else in any.
     pub fn column(&self, name: &str) -> Option<usize> {
         let (name, position) = (name.trim(), |fits: &dyn Fn(&String) -> bool| self.columns.iter().position(fits));
@@ -105,39 +192,44 @@ impl Table<'_> {
         stem.and_then(|stem| stem.to_str()).unwrap_or(self.file)
     }
 
-    /// Visits every row that is not blank.
+    /// Visits every row that holds data.
     pub fn for_each(&self, mut visit: impl FnMut(&Row) -> Result<(), Problems>) -> Result<(), Problems> {
-        let mut cells = vec![String::new(); self.columns.len()];
         let mut visit = |cells: &[String], number: usize| visit(&Row { table: self, cells, number });
         match &self.body {
-            Body::Delimited(rows) => rows.for_each(self.file, &self.columns, &mut cells, &mut visit),
-            Body::Json(rows) => json::for_each(rows, &self.columns, &mut cells, &mut visit),
+            Body::Delimited(section) => self.for_each_line(section, &mut visit),
+            Body::Json(rows) => json::for_each(rows, &self.columns, &mut vec![String::new(); self.columns.len()], &mut visit),
         }
     }
 
-    /// Returns the mark before the decimals of a number that has two meanings, such as `1,234`: as the user says, as the other
-    /// numbers of its column show, or a point where commas separate the cells.
-    fn decimal_mark(&self, column: usize, found: char) -> Option<char> {
-        let is_machine_made = match &self.body {
-            Body::Json(_) => true,
-            Body::Delimited(rows) => rows.separator == b',' && found == '.',
-        };
-        let infer = || {
-            let mut marks = Vec::new();
-            // An error is reported when the rows are read in earnest.
-            let _ = self.for_each(|row| {
-                if let Some(Figure::One(_, Some(mark))) = Figure::read(row.text(column)) {
-                    marks.extend((!marks.contains(&mark)).then_some(mark));
-                }
-                Ok(())
-            });
-            if let [mark] = marks[..] { Some(mark) } else { None }
-        };
-        self.notation.decimal_mark.or(is_machine_made.then_some('.')).or_else(|| *self.inferred_mark.get_or_init(infer))
+    fn for_each_line(&self, section: &sections::Section, visit: Visitor) -> Result<(), Problems> {
+        let (mut rows, mut cells, mut n_rows) = (section.rows.clone(), Cells::default(), 0);
+        while rows.read_row(&mut cells).map_err(|unreadable| unreadable.problem(self.file))? {
+            let (line, is_short) = (cells.line(), cells.texts().len() < self.columns.len() && !section.source.is_workbook);
+            if self.writer.get() != Writer::Record && self.skips(cells.padded(self.columns.len()), is_short) {
+                continue;
+            }
+            n_rows += 1;
+            section.check_shape(self.file, &rows, &cells, n_rows)?;
+            let cells = cells.padded(self.columns.len());
+            if let Some((first, _)) = self.twins.iter().find(|(first, second)| cells[*first] != cells[*second]) {
+                let found = format!("`{}` twice, with different cells", self.columns[*first]);
+                let hint = "rename or remove the column that should not be used";
+                return Err(crate::invalid(&format!("{}:{line}", self.file), "every heading once", &found, hint));
+            }
+            visit(cells, line)?;
+        }
+        Ok(())
     }
 
-    fn parse_moment(&self, text: &str) -> Option<Moment> {
-        Moment::parse(text, self.notation.time_format)
+    /// Returns whether a row is a total or a footnote, and notes that it is skipped.
+    fn skips(&self, cells: &[String], is_short: bool) -> bool {
+        let total = skipped::total_label(cells, &self.label_columns).map(|label| (label, "total"));
+        let Some((label, what)) = total.or_else(|| Some((skipped::footnote(cells, is_short)?, "footnote"))) else { return false };
+        let message = format!("skipping `{label}` as a {what}");
+        if self.notes.borrow().len() < MAX_SKIPPED_NOTES && self.notes.borrow().iter().all(|note| note.message != message) {
+            self.note(message, "if it is a member or a proposal, give it another name");
+        }
+        true
     }
 }
 

@@ -1,12 +1,10 @@
-//! Reads the cells of one row as names, amounts and times.
+//! Reads the cells of one row as names and amounts.
 
-use super::{Body, Table};
+use super::{Body, Table, Writer};
 use crate::amount::Amount;
-use crate::moment::Moment;
-use folkmoot_model::scenario::{Figure, Problems};
-
-/// How R, pandas and databases write an empty cell.
-const MISSING: [&str; 6] = ["", "NA", "N/A", "NaN", "NULL", "None"];
+use folkmoot_model::input::MAX_CELL_BYTES;
+use folkmoot_model::scenario::Problems;
+use folkmoot_model::table::{Figure, ROUNDED_HINT, is_missing, is_rounded_by_spreadsheet};
 
 pub struct Row<'r> {
     pub(super) table: &'r Table<'r>,
@@ -21,18 +19,35 @@ impl Row<'_> {
         column.into().map_or("", |column| &self.cells[column])
     }
 
-    /// Returns a cell that must not be empty; `what` is the thing that it names.
+    /// Returns a cell that is an id or a code. `7.0` is `7`, as pandas writes whole numbers in a column with a gap.
+    pub fn code(&self, column: impl Into<Option<usize>>) -> &str {
+        let Some(column) = column.into() else { return "" };
+        let is_whole = |_: &&str| self.table.writer.get() != Writer::Record && !self.table.has_fractions(column);
+        whole(self.text(column)).filter(is_whole).unwrap_or(self.text(column))
+    }
+
+    /// Returns a [`Row::code`] that must not be empty; `what` is the thing that it names.
     pub fn name(&self, column: usize, what: &str) -> Result<&str, Problems> {
         if self.text(column).contains("E+") && self.text(column).parse::<f64>().is_ok() {
             return Err(self.error(column, what, "a spreadsheet has rounded a long id: import the original export"));
+        } else if self.text(column).len() > MAX_CELL_BYTES {
+            return Err(crate::invalid(
+                &self.place(),
+                &format!("{what} of at most {MAX_CELL_BYTES} bytes"),
+                "more",
+                "shorten it",
+            ));
         }
         let hint = "fill in the cell, or remove the row";
-        Some(self.text(column)).filter(|name| !name.is_empty()).ok_or_else(|| self.error(column, what, hint))
+        Some(self.code(column)).filter(|name| !name.is_empty()).ok_or_else(|| self.error(column, what, hint))
     }
 
     /// Reads a number of votes, given in units of `10^-decimals`.
     pub fn amount(&self, column: impl Into<Option<usize>>, decimals: u32) -> Result<Option<Amount>, Problems> {
         let Some((column, text)) = self.filled(column.into()) else { return Ok(None) };
+        if text.len() <= 12 && is_rounded_by_spreadsheet(text) {
+            self.warn_of_rounding(column);
+        }
         let may_be_thousands = text.len() <= 7 && text.len() > 4 && text.as_bytes()[text.len() - 4] == b'.';
         if let Some(amount) = Amount::parse(text, decimals).filter(|_| !may_be_thousands) {
             return Ok(Some(amount));
@@ -40,9 +55,8 @@ impl Row<'_> {
         let not_a_number =
             || self.error(column, "a number of votes from 0", "correct the cell; an unknown amount is an empty cell");
         let figure = Figure::read(text).ok_or_else(not_a_number)?;
-        let mark = if let Figure::Two(_, mark, _) = figure { self.table.decimal_mark(column, mark) } else { None };
         let hint = "put `decimal_mark = \".\"` or `decimal_mark = \",\"` at the top of the mapping";
-        let digits = figure.under(mark).ok_or_else(|| self.error(column, "an unambiguous number", hint))?;
+        let digits = self.table.digits(column, figure, text).ok_or_else(|| self.error(column, "an unambiguous number", hint))?;
         let hint = "if the amounts are in a token's smallest unit, add `decimals = 18` to the mapping";
         let too_large = || self.error(column, "at most 10^18 votes", hint);
         Amount::parse(&digits, decimals)
@@ -50,23 +64,15 @@ impl Row<'_> {
             .ok_or_else(|| if digits.starts_with('-') { not_a_number() } else { too_large() })
     }
 
-    /// Reads a time. Contracts write 0 for one that has not come.
-    pub fn moment(&self, column: impl Into<Option<usize>>) -> Result<Option<Moment>, Problems> {
-        let Some((column, text)) = self.filled(column.into()).filter(|(_, text)| *text != "0") else { return Ok(None) };
-        let hint = "write `2024-01-31`, or put its format at the top of the mapping: `time_format = \"%d/%m/%Y\"`";
-        match self.table.parse_moment(text) {
-            Some(Moment::Block(number)) if self.table.columns[column].to_lowercase().contains("date") => {
-                Moment::of_day_number(number)
-            }
-            moment => moment,
+    pub(super) fn warn_of_rounding(&self, column: usize) {
+        if !self.table.surveys[column].has_warning.replace(true) {
+            self.table.warn(format!("`{}` may have been rounded by a spreadsheet", self.text(column)), ROUNDED_HINT);
         }
-        .map(Some)
-        .ok_or_else(|| self.error(column, "an unambiguous date or time", hint))
     }
 
-    fn filled(&self, column: Option<usize>) -> Option<(usize, &str)> {
+    pub(super) fn filled(&self, column: Option<usize>) -> Option<(usize, &str)> {
         let text = self.text(column?);
-        (!MISSING.iter().any(|word| word.eq_ignore_ascii_case(text))).then_some((column?, text))
+        (!is_missing(text)).then_some((column?, text))
     }
 
     /// Returns the number with which [`Row::place`] ends.
@@ -87,4 +93,10 @@ impl Row<'_> {
         let found = if self.text(column).is_empty() { "an empty cell".to_owned() } else { format!("`{}`", self.text(column)) };
         crate::invalid(&self.place(), &format!("{expected} in the column `{}`", self.table.columns[column]), &found, hint)
     }
+}
+
+/// Returns the digits before the point of a cell such as `7.0`. Three zeros may be thousands.
+pub(super) fn whole(cell: &str) -> Option<&str> {
+    let digits = cell.strip_suffix(".0").or(cell.strip_suffix(".00"))?;
+    (!digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit())).then_some(digits)
 }

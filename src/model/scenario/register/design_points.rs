@@ -1,13 +1,12 @@
 //! A table of design points: each column is the path of a scenario key, and each cell becomes a TOML value.
 
 use super::Register;
-use super::cells::Size;
 use super::headers::normalise_heading;
-use super::layout::Layout;
-use super::number_formats::Figure;
+use super::layout::{Layout, Size};
 use crate::scenario::ambiguous_numbers::{find_ambiguity_in_text, is_counted};
 use crate::scenario::problem::{Problem, Problems, Severity};
 use crate::scenario::{CATALOGUE, error_messages};
+use crate::table::Figure;
 use std::ops::Range;
 use std::path::Path;
 

@@ -1,10 +1,10 @@
 //! Identifies a table's columns: by name, by an export's name for them, or by the user's choice.
 
 use super::Register;
-use super::currency::Currency;
-use super::number_formats::Figure;
 use crate::scenario::error_messages;
 use crate::scenario::problem::{Problem, Severity};
+use crate::table::Figure;
+use crate::table::currency::Currency;
 
 /// Other names of columns, as [`normalise_heading`] writes them. For each column, an earlier line wins over a later one.
 const SYNONYMS: [(&str, &str); 8] = [

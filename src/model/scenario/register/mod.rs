@@ -1,46 +1,39 @@
-//! The one reader of tables: members of a scenario, seats of `power --file`, and the points of a sweep.
+//! Tables that are read whole, through [`crate::table`]: members of a scenario, seats of `power --file`, and the points of a sweep.
 //!
 //! ```text
-//!   file -> workbook or text (layout) -> cells (grid) -> columns (heads) -> members (sums, names) or points -> numbers
+//!   rows -> cells with their places (layout, grid) -> columns (headers) -> members (totals, names) or points -> numbers
 //! ```
 //!
 //! What has one meaning is read, whatever a spreadsheet made of it. What is assumed or left out is reported. What has two meanings, or
 //! none, is an error, and is listed once if the whole file has the same fault.
 
-mod cells;
-mod currency;
 mod design_points;
 mod errors;
+mod grid;
 mod headers;
 mod layout;
 mod names;
-mod number_formats;
 mod numbers;
 mod total_rows;
 
-pub(crate) use cells::is_blank;
+pub use crate::table::{Figure, TableText};
 pub use design_points::PointTable;
 pub use errors::{Place, and_alike};
 pub use headers::Chosen;
-pub use layout::TableText;
 pub use names::repeated;
-pub use number_formats::Figure;
 
 use super::error_messages;
 use super::problem::{Problem, Problems, Severity};
 use crate::input::MAX_ROWS;
-use cells::{Grid, Row, Size};
+use crate::table::{ColumnNumbers, DecimalMark, MAX_COLUMNS, is_footnote, width_hint};
 use errors::{Fault, Faults, Source, WIDTH};
-use layout::Layout;
+use grid::{Grid, Row};
+use layout::{Layout, Size};
 use std::path::Path;
 use std::sync::Arc;
 
-/// The largest table of members: as wide as a spreadsheet.
-const MAX_MEMBER_TABLE_SIZE: Size = Size { rows: MAX_ROWS, columns: 16_384 };
-
-/// How a footnote begins, in lower case. The first three may also begin the name of a member.
-const FOOTNOTE_PREFIXES: [&str; 10] =
-    ["*", "#", "page ", "source:", "note:", "notes:", "as of", "generated ", "exported ", "last updated"];
+/// The largest table of members.
+const MAX_MEMBER_TABLE_SIZE: Size = Size { rows: MAX_ROWS, columns: MAX_COLUMNS };
 
 /// What to do about a name that two have.
 pub const NAMED_TWICE: &str = "give each member a unique name; if they act as one, merge the rows and add up their values";
@@ -67,10 +60,9 @@ pub struct Register {
     same_name_rows: Vec<usize>,
     /// Whether its columns have another program's names.
     has_export_headings: bool,
-    /// The mark before decimals, where the table shows it.
-    decimal_mark: Option<char>,
+    decimal_mark: DecimalMark,
     /// By column.
-    decimal_formats: Vec<numbers::DecimalFormat>,
+    column_numbers: Vec<ColumnNumbers>,
     notes: Vec<Problem>,
     faults: Faults,
 }
@@ -92,7 +84,8 @@ impl Register {
 
     /// Reads a text with plain line feeds like [`Register::read`].
     pub fn parse(text: String, shown: &str, known: &[&str]) -> Result<Register, Problems> {
-        let layout = Layout::parse(text, shown, &|cell| headers::match_score(cell, known, Chosen::NONE), MAX_MEMBER_TABLE_SIZE)?;
+        let score = |cell: &str| headers::match_score(cell, known, Chosen::NONE);
+        let layout = Layout::of(TableText::of_text(text, &score), shown, &score, MAX_MEMBER_TABLE_SIZE)?;
         Register::from_member_layout(layout, known, Chosen::NONE)
     }
 
@@ -102,7 +95,7 @@ impl Register {
         crate::reuse::with_defaults!(Register {
             source, grid, header, rows, separator, is_workbook, notes, names;
             ignored_columns, number_cols, name_columns, profile_column, same_name_rows, has_export_headings, decimal_mark,
-            decimal_formats, faults
+            column_numbers, faults
         })
     }
 
@@ -241,12 +234,7 @@ impl Register {
 
     /// Removes footnotes, checks that the other rows fit the header, and finds the decimal mark. `read`: the columns that are read.
     fn check_rows(&mut self, read: &[usize]) {
-        let is_footnote = |row: &usize| {
-            let mut cells = self.grid.texts(&self.rows[*row]).filter(|cell| !cell.is_empty());
-            let first = cells.next().unwrap_or_default().to_lowercase();
-            let has_number = cells.any(|cell| Figure::read(cell).is_some());
-            FOOTNOTE_PREFIXES[if has_number { 3 } else { 0 }..].iter().any(|start| first.starts_with(start))
-        };
+        let is_footnote = |row: &usize| is_footnote(self.grid.texts(&self.rows[*row]));
         let n_footnotes = (0..self.n_rows()).rev().take_while(is_footnote).count();
         let footnotes = Vec::from_iter(self.n_rows() - n_footnotes..self.n_rows());
         self.drop_rows_and_warn(&footnotes, "is a footnote", "if it belongs to the table, move it up");
@@ -256,12 +244,7 @@ impl Register {
             if cells < needed || filled > width {
                 let message =
                     format!("expected {width} cells in this row, found {}", if filled > width { filled } else { cells });
-                let hint = match self.separator {
-                    _ if filled <= width => "add the missing cells, which may be empty",
-                    _ if self.is_workbook => "name every column that has a value",
-                    b',' => "use a decimal point (`30.5`), and put quotes around a cell that contains a comma",
-                    _ => "put quotes around a cell that contains the separator",
-                };
+                let hint = width_hint(filled > width, self.separator, self.is_workbook);
                 self.add_problem(Some(WIDTH), Severity::Error, self.place_of_row(row), message, hint);
             }
         }

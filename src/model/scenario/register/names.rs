@@ -1,9 +1,9 @@
 //! Checks a table's names: duplicates, addresses that nobody controls, and unnamed rows.
 
-use super::cells::is_blank;
 use super::headers::{ADDRESS_HEADINGS, is_in_word_list, normalise_heading};
 use super::{NAMED_TWICE, Register};
 use crate::scenario::problem::Severity;
+use crate::table::is_blank;
 use std::collections::BTreeMap;
 use unicode_normalization::UnicodeNormalization;
 

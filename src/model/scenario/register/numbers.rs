@@ -1,28 +1,10 @@
 //! Parses a table's numbers: detects the decimal mark and diagnoses non-numeric cells.
 
 use super::Register;
-use super::currency::Currency;
-use super::number_formats::Figure;
 use crate::scenario::ambiguous_numbers::is_thousands;
 use crate::scenario::problem::Severity;
-
-/// Returns whether a cell has no value: it is empty, or says so as R, pandas and databases do.
-pub(super) fn is_missing(cell: &str) -> bool {
-    ["", "NA", "N/A", "NaN", "NULL", "None"].iter().any(|word| word.eq_ignore_ascii_case(cell))
-}
-
-/// What the numbers with one meaning show of a column's format.
-#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum DecimalFormat {
-    #[default]
-    None,
-    Some,
-    Three,
-}
-
-fn is_money(cell: &str) -> bool {
-    Figure::currency(cell).is_some_and(Currency::has_two_decimals)
-}
+use crate::table::currency::Currency;
+use crate::table::{ColumnNumbers, DecimalMark, Figure, ROUNDED_HINT, THOUSANDS_HINT, is_missing, is_rounded_by_spreadsheet};
 
 impl Register {
     /// Returns whether a cell has no value, with a note if it says so in a word.
@@ -51,18 +33,17 @@ impl Register {
     pub fn number(&mut self, (row, column): (usize, usize), expected: &'static str, hint: &str) -> Option<String> {
         let (cell, at) = (self.text(row, column), (row, column));
         let figure = Figure::read(cell);
-        let number = figure.clone().and_then(|figure| self.disambiguate_number(figure, cell));
+        let shown = self.column_numbers.get(column).copied().unwrap_or_default();
+        let number = figure.clone().and_then(|figure| self.decimal_mark.digits(figure, cell, &shown));
         match (figure, &number) {
-            (Some(Figure::Two(whole, mark, behind)), _) if number.is_none() || self.is_ambiguous_number(at, mark, &behind) => {
+            (Some(Figure::Two(whole, _, behind)), None) => {
                 let hint = format!("write `{whole}{behind}`, or `{whole}.{behind}0` if the last three digits are a fraction");
                 self.fault(at, "an unambiguous number", &hint);
-                return None;
             }
             (_, None) => self.fault(at, expected, non_numeric_hint(cell, expected).unwrap_or(hint)),
             _ if is_rounded_by_spreadsheet(cell) => {
                 let message = format!("`{cell}` may have been rounded by a spreadsheet");
-                let hint = "if it had more digits, give the column a number format without an exponent, and save it again";
-                self.add_problem(Some("rounded"), Severity::Warning, self.place(row, column), message, hint);
+                self.add_problem(Some("rounded"), Severity::Warning, self.place(row, column), message, ROUNDED_HINT);
             }
             _ => {}
         }
@@ -71,62 +52,22 @@ impl Register {
 
     /// Returns a cell in plain digits; `None` if it is no number or has two meanings.
     pub(super) fn plain_digits(&self, cell: &str) -> Option<String> {
-        self.disambiguate_number(Figure::read(cell)?, cell)
+        self.decimal_mark.likely_digits(Figure::read(cell)?, cell)
     }
 
-    fn disambiguate_number(&self, figure: Figure, cell: &str) -> Option<String> {
-        match figure {
-            Figure::Two(whole, _, behind) if is_money(cell) => Some(whole + &behind),
-            figure => figure.under(self.decimal_mark),
-        }
-    }
-
-    /// Returns whether a cell such as `50.000` keeps two meanings although its mark is the table's decimal mark. A fraction needs the
-    /// evidence of its own column, and one that ends in a zero needs a column with three decimals. Money has none.
-    fn is_ambiguous_number(&self, (row, column): (usize, usize), mark: char, behind: &str) -> bool {
-        let shown = self.decimal_formats.get(column).copied().unwrap_or_default();
-        self.decimal_mark == Some(mark)
-            && match is_money(self.text(row, column)) {
-                true => shown != DecimalFormat::None,
-                false => shown < if behind.ends_with('0') { DecimalFormat::Three } else { DecimalFormat::Some },
-            }
-    }
-
-    /// Finds the decimal mark from the numbers that have one meaning, if they agree.
+    /// Finds the decimal mark, with a note if it is assumed.
     pub(super) fn infer_decimal_mark(&mut self) {
-        let (mut marks, mut decimals) = (Vec::new(), vec![DecimalFormat::None; self.names.len()]);
+        let mut columns = vec![ColumnNumbers::default(); self.names.len()];
         for (row, column) in (0..self.n_rows()).flat_map(|row| self.number_cols.iter().map(move |column| (row, *column))) {
-            if let Some(Figure::One(number, Some(mark))) = Figure::read(self.text(row, column)) {
-                let has_three = number.split_once('.').is_some_and(|(_, fraction)| fraction.len() == 3);
-                decimals[column] = decimals[column].max(if has_three { DecimalFormat::Three } else { DecimalFormat::Some });
-                marks.extend((!marks.contains(&mark)).then_some(mark));
-            }
+            columns[column].add(row, self.text(row, column));
         }
-        self.decimal_formats = decimals;
-        if let [first, ..] = marks[..] {
-            self.decimal_mark = (marks.len() == 1).then_some(first);
-        } else if let Some((row, column, group)) = self.number_cols.iter().find_map(|column| self.thousands_mark(*column)) {
-            self.decimal_mark = Some(if group == ',' { '.' } else { ',' });
+        self.decimal_mark = DecimalMark::of(&columns);
+        self.column_numbers = columns;
+        if let Some((row, column)) = self.decimal_mark.assumed_from {
             let cell = self.text(row, column);
             let message = format!("reading `{cell}` as {}", self.plain_digits(cell).unwrap_or_default());
-            let hint = "if its last three digits are a fraction, add a zero to them";
-            self.add_problem(None, Severity::Note, self.place(row, column), message, hint);
+            self.add_problem(None, Severity::Note, self.place(row, column), message, THOUSANDS_HINT);
         }
-    }
-
-    /// Finds a cell such as `1,500` in a column that also has `250`, and no `2500`. A format with three decimals would write
-    /// `250,000`, and one without fixed decimals `1,5`; so the mark groups thousands.
-    fn thousands_mark(&self, column: usize) -> Option<(usize, usize, char)> {
-        let (mut found, mut has_small) = (None, false);
-        for row in 0..self.n_rows() {
-            match Figure::read(self.text(row, column)) {
-                Some(Figure::Two(_, mark, behind)) if behind.ends_with('0') => found = found.or(Some((row, column, mark))),
-                Some(Figure::One(number, _)) if number.len() <= 3 => has_small |= number != "0",
-                Some(Figure::One(..)) if self.text(row, column).bytes().all(|byte| byte.is_ascii_digit()) => return None,
-                _ => {}
-            }
-        }
-        found.filter(|_| has_small)
     }
 
     /// Reports several currencies in one column, or in a column `currency`: their sum means nothing.
@@ -144,12 +85,6 @@ impl Register {
             self.add_problem(None, severity, self.place(row, column), message, hint);
         }
     }
-}
-
-/// Spreadsheets show a number of twelve digits or more as `1.23457E+11`, and save it so.
-fn is_rounded_by_spreadsheet(cell: &str) -> bool {
-    let power = |(digits, power): (&str, &str)| digits.len() <= 7 && power.parse::<usize>().is_ok_and(|power| power >= 11);
-    cell.split_once("E+").is_some_and(power)
 }
 
 /// Returns a hint for a cell that is no number, if the cell shows the cause.

@@ -3,54 +3,7 @@
 use super::Register;
 use super::names::EXPECTED_MEMBER;
 use crate::scenario::problem::Severity;
-
-/// Words that mean a sum, in many languages.
-const TOTAL_WORDS: &str = "total totals subtotal subtotals overall summe summen gesamt gesamtsumme gesamtergebnis ergebnis insgesamt \
-                    zwischensumme endsumme somme totale totali subtotale totais totaal subtotaal totalt yhteensä razem celkem \
-                    toplam итого всего 合計";
-
-/// Words that mean a sum and are also names, or common in names.
-const AMBIGUOUS_TOTAL_WORDS: &str = "sum sums soma suma somma summa all alle everyone alt";
-
-/// Words that may accompany one of [`TOTAL_WORDS`] in the label of a row that cannot be a member.
-const TOTAL_QUALIFIERS: &str = "grand sub sous général general supply members votes tokens shares";
-
-/// Labels of figures that are derived from the members.
-const STATISTIC_LABELS: &str = "average averages avg median count quorum threshold majority mittelwert durchschnitt anzahl moyenne \
-                          promedio gemiddelde";
-
-/// What the label of a row suggests.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum RowLabel {
-    Member,
-    /// A name that also means a sum: `Soma`.
-    Name,
-    /// Blank, or with a word for a sum among others: `North Total`, `Total Energies`.
-    Possible,
-    /// `Total`, `Sub-total (EUR)`.
-    Sum,
-    Statistic,
-}
-
-impl RowLabel {
-    fn classify(text: &str) -> RowLabel {
-        let text = text.to_lowercase();
-        let main = text.split([':', '(', '=']).find(|part| part.contains(char::is_alphabetic)).unwrap_or_default();
-        let words: Vec<&str> = main.split(|c: char| !c.is_alphabetic()).filter(|word| !word.is_empty()).collect();
-        let is_in =
-            |list: &str, word: &str| word.len() > 2 && list.contains(word) && list.split(' ').any(|listed| listed == word);
-        let has = |list: &str| words.iter().any(|word| is_in(list, word));
-        match words[..] {
-            _ if has(TOTAL_WORDS) && words.iter().all(|word| is_in(TOTAL_WORDS, word) || is_in(TOTAL_QUALIFIERS, word)) => {
-                RowLabel::Sum
-            }
-            [word] if is_in(STATISTIC_LABELS, word) => RowLabel::Statistic,
-            [word] if is_in(AMBIGUOUS_TOTAL_WORDS, word) && !["sum", "all", "alle", "everyone"].contains(&word) => RowLabel::Name,
-            _ if has(TOTAL_WORDS) || has(AMBIGUOUS_TOTAL_WORDS) => RowLabel::Possible,
-            _ => RowLabel::Member,
-        }
-    }
-}
+use crate::table::RowLabel;
 
 /// The amounts of one column, with their running sums.
 struct Amounts {

@@ -15,7 +15,7 @@ pub use snapshot::SnapshotMark;
 
 use super::draft::Draft;
 use super::mapping::Mapping;
-use crate::table::Table;
+use crate::table::{Table, Writer};
 use folkmoot_model::scenario::Problems;
 
 /// Where a proposal comes from, for the formats that must know it when all files are read.
@@ -73,6 +73,7 @@ pub fn settle(name: &str, mapping: &Mapping, draft: &mut Draft) {
 
 /// Reads a table if it has a known format, and returns whether it does.
 pub fn read(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Result<bool, Problems> {
+    table.set_writer(Writer::Export);
     for (format, reader) in READERS {
         let is_read = reader(table, mapping, draft)?;
         draft.is_reading_raw_amounts = false;
@@ -81,6 +82,7 @@ pub fn read(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Result<bool,
             return Ok(true);
         }
     }
+    table.set_writer(Writer::Unknown);
     Ok(false)
 }
 

@@ -79,7 +79,7 @@ pub fn read_votes(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Result
         let vote = Vote {
             voter: draft.voter(row.name(voter, "a voter")?),
             act: Act::Cast,
-            position: Position::read([row.text(block), "", "", row.text(own_id)]),
+            position: Position::read(row, [block, None, None, own_id])?,
             time: row.moment(time)?,
             support: support.unwrap_or_default(),
             weight: row.amount(amount, decimals)?.ok_or_else(no_weight)?,

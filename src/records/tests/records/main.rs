@@ -10,6 +10,7 @@ mod polls;
 mod snapshot;
 mod stated_results;
 mod store;
+mod tables;
 mod workbook_files;
 mod workbooks;
 

@@ -193,17 +193,17 @@ fn read_vote(row: &Row, columns: &Columns, act: Act, decimals: u32, draft: &mut 
         weight: row.amount(weight, decimals)?.ok_or_else(no_weight)?,
         params: Params::read(row.text(columns.params), decimals),
         time: row.moment(columns.time)?,
-        position: Position::read(columns.position.map(|column| row.text(column))),
+        position: Position::read(row, columns.position)?,
         row: draft.position_of(row),
     })
 }
 
 fn support_of(row: &Row, column: usize) -> Result<u8, Problems> {
-    let text = row.text(column);
+    let text = row.code(column);
     let words = [("against", 0), ("false", 0), ("for", 1), ("true", 1), ("abstain", 2)];
     let by_word = || words.into_iter().find(|(word, _)| word.eq_ignore_ascii_case(text)).map(|(_, support)| support);
     let hint = "other ways of counting need a mapping with `[ballots]`";
-    let number = text.strip_suffix(".0").unwrap_or(text).parse().ok();
+    let number = text.parse().ok();
     number.or_else(by_word).ok_or_else(|| row.error(column, "0 (against), 1 (for) or 2 (abstain)", hint))
 }
 
@@ -220,7 +220,7 @@ fn read_creation(row: &Row, columns: &Columns, subject: &mut Subject) -> Result<
     let appended = || row.text(columns.description).split_once("#proposalData=").map_or("", |(_, data)| data);
     let data = Some(row.text(columns.data)).filter(|data| !data.is_empty()).unwrap_or_else(appended);
     update(&mut subject.module, Module::read(row.text(columns.module), data));
-    let proposal_type = Some(row.text(columns.proposal_type)).filter(|number| !number.is_empty());
+    let proposal_type = Some(row.code(columns.proposal_type)).filter(|number| !number.is_empty());
     update(&mut subject.kind, proposal_type.map(|number| format!("type_{number}")));
     Ok(())
 }

@@ -4,6 +4,8 @@ use super::abi::Params;
 use crate::amount::Amount;
 use crate::import::draft::Draft;
 use crate::moment::Moment;
+use crate::table::Row;
+use folkmoot_model::scenario::Problems;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Act {
@@ -19,15 +21,11 @@ pub enum Act {
 pub struct Position([u64; 4]);
 
 impl Position {
-    pub fn read([block, transaction, log, hash]: [&str; 4]) -> Position {
-        let number = |text: &str| match text.strip_prefix("0x") {
-            Some(digits) => u64::from_str_radix(digits, 16).ok(),
-            None => text.strip_suffix(".0").unwrap_or(text).parse().ok(),
-        };
-        let from_one = |text| number(text).map_or(0, |number| number.saturating_add(1));
-        let digits = hash.trim_start_matches("0x").trim_start_matches("\\x").bytes();
+    pub fn read(row: &Row, [block, transaction, log, hash]: [Option<usize>; 4]) -> Result<Position, Problems> {
+        let from_one = |column| row.index(column).map(|number| number.map_or(0, |number| number.saturating_add(1)));
+        let digits = row.text(hash).trim_start_matches("0x").trim_start_matches("\\x").bytes();
         let digest = digits.fold(0_u64, |digest, digit| digest.wrapping_mul(0x100_0000_01b3) ^ u64::from(digit | 0x20));
-        Position([from_one(block), from_one(transaction), from_one(log), digest])
+        Ok(Position([from_one(block)?, from_one(transaction)?, from_one(log)?, digest]))
     }
 
     fn has_log_index(self) -> bool {

@@ -145,7 +145,7 @@ impl Group<'_> {
     fn read_election(&self, row: &Row, poll: &mut Poll, file: &str, draft: &mut Draft) -> Result<Vec<String>, Problems> {
         let seats = match self.field("stv_seats").filter(|_| self.has(row, "stv_seats")) {
             Some(column) => {
-                let seats = row.text(column).parse::<u32>().ok().filter(|seats| *seats > 0);
+                let seats = row.code(column).parse::<u32>().ok().filter(|seats| *seats > 0);
                 seats.ok_or_else(|| row.error(column, "a number of seats from 1", "export the group again"))?
             }
             None => 1,

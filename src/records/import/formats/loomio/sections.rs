@@ -51,9 +51,9 @@ pub fn read_poll(tables: &[Table], mapping: &Mapping, draft: &mut Draft) -> Resu
         let scores: Vec<(u32, f64)> = scores.collect::<Result<_, Problems>>()?;
         poll.stances.push(Stance {
             voter: if row.text(voter).is_empty() {
-                format!("{ANONYMOUS}{}", row.text(stance))
+                format!("{ANONYMOUS}{}", row.code(stance))
             } else {
-                row.text(voter).to_owned()
+                row.code(voter).to_owned()
             },
             place: row.place(),
             time: row.moment(time)?,
@@ -81,18 +81,18 @@ fn read_results(table: &Table, poll: &mut Poll, draft: &mut Draft) -> Result<(),
     table.for_each(|row| {
         let is_key = row.text(format) == "i18n";
         let name = row.text(name).rsplit_once('.').filter(|_| is_key).map_or(row.text(name), |(_, last)| last);
-        if row.text(id) == "0" {
+        if row.code(id) == "0" {
             let n_blank = row.amount(n_voters, 0)?.unwrap_or_default();
             poll.n_decided = poll.n_decided.map(|n| Amount(n.0.saturating_sub(n_blank.0)));
             if n_blank > Amount::ZERO {
                 let hint = "a poll's CSV does not tell them apart; the JSON export of the group does";
                 draft.note(table.file, "reading ballots for none of the above as absent", hint);
             }
-        } else if let Some(same_name) = positions.get(name).filter(|_| !row.text(id).starts_with('-')) {
+        } else if let Some(same_name) = positions.get(name).filter(|_| !row.code(id).starts_with('-')) {
             // Of options with one name, nothing shows which row is whose.
             if let [at] = &same_name[..] {
                 poll.options[*at].total = total_of(row, score)?;
-                poll.options[*at].rank = row.text(rank).parse().ok();
+                poll.options[*at].rank = row.code(rank).parse().ok();
             }
             if row.text(format) == "iso8601" {
                 "meeting".clone_into(&mut poll.proposal.kind);

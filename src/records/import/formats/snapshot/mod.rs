@@ -41,8 +41,8 @@ pub fn read_votes(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Result
     let mut spaces: BTreeMap<String, String> = BTreeMap::new();
     table.for_each(|row| {
         let mark = match choice {
-            Some(column) => marks::mark_of(row.text(column)),
-            None => Mark::Snapshot(SnapshotMark::Cells(cells.iter().map(|column| row.text(*column).to_owned()).collect())),
+            Some(column) => marks::mark_of(row.code(column)),
+            None => Mark::Snapshot(SnapshotMark::Cells(cells.iter().map(|column| row.code(*column).to_owned()).collect())),
         };
         let proposal = proposal.map_or(Ok(named), |column| row.name(column, "a proposal"))?;
         if describes_proposal && spaces.get(proposal).is_none_or(|space| space != row.text(nested.space)) {

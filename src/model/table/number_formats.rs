@@ -3,8 +3,8 @@
 //! Most of them have one meaning. `1,234` and `1.234` have two, a thousand times apart: which one holds is known from the other
 //! numbers of the table, or nobody guesses.
 
-use super::cells::is_blank;
 use super::currency::Currency;
+use super::is_blank;
 
 /// What a cell with a number may mean, in plain digits: `1234.5`.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,0 +1,99 @@
+//! From a file to delimited text: the sheet, the encoding and the separator.
+
+use super::{Figure, HEADER_SEARCH_ROWS, Score, is_blank};
+use crate::input::decode;
+use crate::scenario::{Problem, Problems};
+use crate::workbook;
+
+/// The separators that are tried, the usual one first.
+const SEPARATORS: [u8; 4] = *b",;\t|";
+
+/// A CSV file, or one sheet of a workbook, as delimited text with plain line feeds.
+pub struct TableText {
+    /// The text.
+    pub text: String,
+    /// What separates its cells.
+    pub separator: u8,
+    /// Whether it comes from a workbook, which stores no blank cells at the end of a row.
+    pub is_workbook: bool,
+    /// What was assumed in order to read it.
+    pub notes: Vec<Problem>,
+}
+
+impl TableText {
+    /// Takes a text with plain line feeds.
+    pub(crate) fn of_text(text: String, score: Score) -> TableText {
+        TableText { separator: detect_separator(&text, score), text, is_workbook: false, notes: Vec::new() }
+    }
+
+    /// Decodes a file, which messages call `shown`. It takes the sheet and the separator under which a heading scores best;
+    /// `score` rates a cell as the name of a column, with 0 for an unknown one.
+    ///
+    /// # Errors
+    /// When the bytes are neither text nor a workbook.
+    pub fn decode(bytes: Vec<u8>, shown: &str, score: &dyn Fn(&str) -> usize) -> Result<TableText, Problems> {
+        const SAVE_AS_HINT: &str = "save it from the spreadsheet as `.xlsx`, `.ods` or `CSV UTF-8`";
+        let unreadable = |expected: &str, found: &str| {
+            Problem::of_file(shown, format!("expected {expected}, found {found}")).hint(SAVE_AS_HINT)
+        };
+        let note = |message: String, hint: &str| Problem::of_file(shown, message).hint(hint).note();
+        if !workbook::is_workbook(&bytes) {
+            let (text, is_legacy) = decode(bytes).map_err(|found| unreadable("a table as text", &found))?;
+            let text = with_line_feeds(text);
+            let notes = is_legacy
+                .then(|| note("reading the table as Windows-1252".into(), "if names look wrong, save it as `CSV UTF-8`"));
+            return Ok(TableText { notes: Vec::from_iter(notes), ..TableText::of_text(text, score) });
+        }
+        let sheets = workbook::read(&bytes, shown)?.sheets;
+        let n_sheets = sheets.len();
+        let sheet = sheets.into_iter().rev().max_by_key(|sheet| best_score(&sheet.text, b',', score)).unwrap_or_default();
+        let message = format!("reading the sheet `{}`, one of {n_sheets}", sheet.name);
+        let notes = (n_sheets > 1).then(|| note(message, "to read another, move it to the front or save it alone"));
+        let notes = notes.into_iter().chain(sheet.stray_note(shown)).collect();
+        Ok(TableText { text: sheet.text, separator: b',', is_workbook: true, notes })
+    }
+}
+
+/// Replaces other line ends with line feeds, in place, because the text may be large.
+fn with_line_feeds(text: String) -> String {
+    if !text.contains('\r') {
+        return text;
+    }
+    let (mut bytes, mut follows_return) = (text.into_bytes(), false);
+    bytes.retain_mut(|byte| {
+        let is_kept = !(std::mem::replace(&mut follows_return, *byte == b'\r') && *byte == b'\n');
+        *byte = if *byte == b'\r' { b'\n' } else { *byte };
+        is_kept
+    });
+    String::from_utf8(bytes).expect("only ASCII characters were changed")
+}
+
+/// Returns the first lines that have more in them than blanks and separators.
+fn leading_lines(text: &str) -> impl Iterator<Item = &str> {
+    let is_empty = |c: char| is_blank(c) || ",;|".contains(c);
+    text.lines().filter(move |line| !line.chars().all(is_empty)).take(HEADER_SEARCH_ROWS)
+}
+
+/// Returns the score of the best header among the first lines. Only the first cells count, so that a long line takes no time.
+fn best_score(text: &str, separator: u8, score: Score) -> usize {
+    let cells = |line: &str| {
+        line.split(char::from(separator)).take(1000).map(|cell| score(cell.trim_matches(|c| is_blank(c) || c == '"'))).sum()
+    };
+    leading_lines(text).map(cells).max().unwrap_or(0)
+}
+
+/// Returns the separator under which the header scores best.
+fn detect_separator(text: &str, score: Score) -> u8 {
+    let scores = SEPARATORS.map(|separator| best_score(text, separator, score));
+    let best = scores.into_iter().max().unwrap_or(0);
+    if best == 0 {
+        return leading_lines(text).next().and_then(|line| line.bytes().find(|byte| SEPARATORS.contains(byte))).unwrap_or(b',');
+    }
+    // A single column shows no separator. Its commas then belong to numbers, as in `0,5`, if every line with a comma is one.
+    let is_single = scores.iter().all(|score| *score == best);
+    let is_number = |line: &str| !line.ends_with(',') && Figure::read(line.trim_end_matches('%')).is_some();
+    if is_single && text.lines().filter(|line| line.contains(',')).all(is_number) {
+        return b';';
+    }
+    SEPARATORS[scores.iter().position(|score| *score == best).unwrap_or(0)]
+}
