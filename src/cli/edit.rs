@@ -46,17 +46,24 @@ pub struct Args {
 /// # Errors
 /// When an edit or its result is invalid, or the file cannot be written.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
-    let (mut file, name) = (TextFile::read(&args.scenario)?, args.scenario.display().to_string());
-    // Errors in an edit point at the command line only this way.
-    let (_, warnings) = Scenario::load_text(&args.scenario, &file.text, &args.sets)?;
-    let text = apply(&name, &file.text, &args.sets)?;
-    Scenario::load_text(&args.scenario, &text, &[])?;
+    let name = args.scenario.display().to_string();
+    // If another command changes the file first, the edits are applied again to what it wrote.
+    let (preview, warnings) = loop {
+        let mut file = TextFile::read(&args.scenario)?;
+        // Errors in an edit point at the command line only this way.
+        let (_, warnings) = Scenario::load_text(&args.scenario, &file.text, &args.sets)?;
+        let text = apply(&name, &file.text, &args.sets)?;
+        Scenario::load_text(&args.scenario, &text, &[])?;
+        let (preview, seen) = (Preview::new(&file.text, &text), file.bytes().to_vec());
+        if preview.lines.is_empty() || args.dry_run || file.write_if_unchanged(&text, Some(&seen))? {
+            break (preview, warnings);
+        }
+    };
     scenario::warn(&warnings);
-    let preview = Preview::new(&file.text, &text);
     let status = match preview.lines.is_empty() {
         true => format!("{name} has these values already"),
         false if args.dry_run => format!("{name} is unchanged; omit --dry-run to write it"),
-        false => file.write(&text).map(|()| format!("wrote {name}"))?,
+        false => format!("wrote {name}"),
     };
     let lines = || preview.lines.iter().map(|line| format!("{:>4} {} {}\n", line.line, line.sign, line.text)).collect();
     Output::new(args.json, lines, || &preview).print()?;

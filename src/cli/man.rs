@@ -1,7 +1,6 @@
 //! `folkmoot man`: manual pages, generated from the help.
 
-use super::{CommandLine, Failure, messages};
-use crate::folder::write_new;
+use super::{CommandLine, Failure, NewFiles, messages};
 use clap::{Command, CommandFactory};
 use clap_mangen::Man;
 use std::path::PathBuf;
@@ -26,9 +25,8 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let mut program = CommandLine::command().disable_help_subcommand(true);
     program.build();
     let Some(folder) = &args.out else { return messages::print(&render_page(&program).1) };
-    for (name, text) in std::iter::once(&program).chain(program.get_subcommands()).map(render_page) {
-        write_new(&folder.join(name), text.as_bytes())?;
-    }
+    let (names, texts): (Vec<_>, Vec<_>) = std::iter::once(&program).chain(program.get_subcommands()).map(render_page).unzip();
+    NewFiles::claim(folder, &names, true, "")?.write(&Vec::from_iter(texts.iter().map(String::as_bytes)))?;
     messages::say(&format!("wrote the manual pages to {}", folder.display()));
     Ok(ExitCode::SUCCESS)
 }

@@ -40,7 +40,7 @@ mod workbench;
 use crate::folder::{BUILD, Build};
 use crate::report::{command_line, number_format};
 use crate::runs::MODEL_VERSION;
-use arguments::{help, plot_option, result_folders, run_options, scenario, usage_errors, variant};
+use arguments::{help, new_files::NewFiles, plot_option, result_folders, run_options, scenario, usage_errors, variant};
 use clap::error::ErrorKind;
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use failure::Failure;

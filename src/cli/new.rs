@@ -2,11 +2,10 @@
 
 use super::shipped::{self, FILES, Kind, SECTIONS, Shipped};
 use super::trace_text::wrapped_after;
-use super::{Failure, messages, number_format};
+use super::{Failure, NewFiles, messages, number_format};
+use crate::folder::folder_and_name;
 use crate::plan::STARTER;
 use crate::scenario::{PRESETS, Preset, nearest_or_all};
-use std::fs::{self, File};
-use std::io::{ErrorKind, Write};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
@@ -46,12 +45,12 @@ pub struct Args {
 /// Does what the arguments say.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     if let Some(path) = &args.votes {
-        write_new_file(include_str!("records/votes.csv"), path)?;
+        write_new_files(path, include_str!("records/votes.csv"), &[])?;
         messages::say(&format!("wrote {0}; `folkmoot import {0} --out record` reads it", path.display()));
         return Ok(ExitCode::SUCCESS);
     }
     if let Some(path) = &args.experiment {
-        write_new_file(STARTER, path)?;
+        write_new_files(path, STARTER, &[])?;
         let scenario = path.with_file_name("partnership.toml");
         let (shown, scenario) = (path.display(), scenario.display());
         messages::say(&format!("wrote {shown}; it sweeps {scenario}, which `folkmoot new partnership {scenario}` writes"));
@@ -68,10 +67,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         return Err(Failure::wrong("the command line", &format!("`{name}`"), expected, hint));
     };
     let path = args.path.clone().unwrap_or_else(|| PathBuf::from(file.file_name()));
-    write_new_file(&file.text(), &path)?;
-    for (_, scenario) in file.scenarios() {
-        write_scenario(scenario, &path).inspect_err(|_| drop(fs::remove_file(&path)))?;
-    }
+    write_new_files(&path, &file.text(), &Vec::from_iter(file.scenarios().into_iter().map(|(_, scenario)| scenario)))?;
     let shown = path.display();
     messages::say(&match file.kind() {
         Kind::Scenario => format!("wrote {shown}; `folkmoot run {shown}` runs it"),
@@ -81,25 +77,18 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     Ok(ExitCode::SUCCESS)
 }
 
-/// Writes the scenario of an experiment next to the experiment's file. An existing scenario is kept, since the user may have edited it.
-fn write_scenario(scenario: &Shipped, experiment: &Path) -> Result<(), Failure> {
+/// Returns whether the scenario of an experiment must be written next to it. An existing one is kept, since the user may have edited it.
+fn is_missing(scenario: &Shipped, experiment: &Path) -> Result<bool, Failure> {
     let path = experiment.with_file_name(scenario.file_name());
     let shown = path.display().to_string();
     if path.file_name() == experiment.file_name() {
         let found = "the name of the scenario that the experiment needs";
         return Err(Failure::wrong(&shown, found, "a name for the experiment", "choose another file name"));
     }
-    match folkmoot_model::input::Limit::TOML.read(&path) {
-        Ok(existing) if existing == scenario.text().as_bytes() => {}
-        _ if path.is_file() => {
-            messages::say(&format!("warning: the experiment will use the existing {shown}, which differs from the shipped one"))
-        }
-        _ => {
-            write_new_file(&scenario.text(), &path)?;
-            messages::say(&format!("wrote {shown} for the experiment"));
-        }
+    if path.is_file() && !folkmoot_model::input::Limit::TOML.read(&path).is_ok_and(|old| old == scenario.text().as_bytes()) {
+        messages::say(&format!("warning: the experiment will use the existing {shown}, which differs from the shipped one"));
     }
-    Ok(())
+    Ok(!path.is_file())
 }
 
 /// Lists a folder's files under its heading, each with the rule that it shows or else the question that it asks.
@@ -119,14 +108,22 @@ fn render_section((folder, kind, heading): (&'static str, Kind, &str)) -> String
     format!("{heading}\n{}", presets.into_iter().map(line).collect::<String>())
 }
 
-/// Writes a new file. One that is already there is left alone.
-fn write_new_file(text: &str, path: &Path) -> Result<(), Failure> {
-    let place = path.display().to_string();
-    File::create_new(path).and_then(|mut file| file.write_all(text.as_bytes())).map_err(|error| match error.kind() {
-        ErrorKind::AlreadyExists => {
-            let hint = "choose another file name, or remove the existing file";
-            Failure::wrong(&place, "a file that is already there", "a new file", hint)
+/// Writes a new file into a folder that exists, together with those of its scenarios that are missing.
+fn write_new_files(path: &Path, text: &str, scenarios: &[&Shipped]) -> Result<(), Failure> {
+    let (folder, name) = folder_and_name(path);
+    let hint = "choose another file name, or remove the existing file";
+    if let Err(error) = std::fs::metadata(folder.join(".")) {
+        return Err(Failure::machine(&path.display().to_string(), &format!("could not write: {error}"), "choose another path"));
+    }
+    NewFiles::claim(folder, &[name], false, hint)?;
+    let (mut names, mut texts) = (vec![name.to_owned()], vec![text.to_owned()]);
+    for scenario in scenarios {
+        if is_missing(scenario, path)? {
+            names.push(scenario.file_name().into());
+            texts.push(scenario.text());
         }
-        _ => Failure::machine(&place, &format!("could not write: {error}"), "choose another path"),
-    })
+    }
+    NewFiles::claim(folder, &names, false, hint)?.write(&Vec::from_iter(texts.iter().map(String::as_bytes)))?;
+    names[1..].iter().for_each(|name| messages::say(&format!("wrote {} for the experiment", folder.join(name).display())));
+    Ok(())
 }

@@ -1,9 +1,10 @@
 //! A user's text file, which is written back in the encoding and with the permissions that it had.
 
 use crate::error::{Error, refusal};
-use crate::folder::write_new;
+use crate::folder::{Existing, Writer, folder_and_name};
 use crate::scenario::{Problems, unreadable};
 use encoding_rs::{UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
+use folkmoot_model::input::interrupted::read_whole;
 use folkmoot_model::input::{Limit, read_toml};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -20,25 +21,37 @@ impl TextFile {
     /// When the file is missing, too large or no text.
     pub fn read(path: &Path) -> Result<TextFile, Problems> {
         let read = || Ok(TextFile { bytes: Limit::of_toml(path).read(path)?, text: read_toml(path)?, path: path.to_owned() });
-        read().map_err(|error: std::io::Error| unreadable(&path.display().to_string(), &error).into())
+        read_whole(&[path], read).flatten().map_err(|error| unreadable(&path.display().to_string(), &error).into())
     }
 
-    /// Replaces the file atomically; if it is a link, its target.
+    /// Returns the bytes that were read or last written.
+    pub fn bytes(&self) -> &[u8] {
+        &self.bytes
+    }
+
+    /// Replaces the file atomically, or its target if it is a link, provided that it still has the bytes `seen`; `None` stands for a
+    /// file that is missing or no text. Returns whether it had.
     ///
     /// # Errors
     /// When the file is read-only or cannot be written. It is then unchanged.
-    pub fn write(&mut self, text: &str) -> Result<(), Error> {
+    pub fn write_if_unchanged(&mut self, text: &str, seen: Option<&[u8]>) -> Result<bool, Error> {
         let target = self.path.canonicalize().unwrap_or_else(|_| self.path.clone());
-        let permissions = fs::metadata(&target).ok().map(|found| found.permissions());
-        if permissions.as_ref().is_some_and(fs::Permissions::readonly) {
+        if fs::metadata(&target).is_ok_and(|found| found.permissions().readonly()) {
             return Err(refusal(&self.path, "a read-only file", "a file that may be changed", "allow writing, or edit a copy"));
         }
+        if fs::metadata(&target).is_ok_and(|found| !found.is_file()) {
+            return Err(refusal(&self.path, "a folder, pipe or device", "a file that may be changed", "edit a copy"));
+        }
+        let (folder, name) = folder_and_name(&target);
+        let mut writer = Writer::create(folder)?;
+        if TextFile::read(&self.path).ok().as_ref().map(TextFile::bytes) != seen {
+            return Ok(false);
+        }
         let bytes = self.encode(text);
-        write_new(&target, &bytes)?;
+        writer.put(name, &bytes, Existing::Overwrite)?;
+        writer.commit()?;
         (self.text, self.bytes) = (text.to_owned(), bytes);
-        permissions
-            .map_or(Ok(()), |permissions| fs::set_permissions(&target, permissions))
-            .map_err(Error::io("write", &self.path))
+        Ok(true)
     }
 
     /// Encodes a text in the first way that reproduces the old bytes from the old text, and can hold the new text; else as UTF-8.

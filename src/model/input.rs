@@ -1,5 +1,7 @@
 //! Reading input files: their size limits, and the encodings in which people save text.
 
+pub mod interrupted;
+
 use encoding_rs::{Encoding, UTF_16BE, UTF_16LE, WINDOWS_1252};
 use std::fs::File;
 use std::io::{self, ErrorKind, Read};
@@ -92,7 +94,8 @@ impl Limit {
 /// As [`Limit::read`], and when the file is no text or has too many tables.
 pub fn read_toml(path: &Path) -> io::Result<String> {
     let limit = Limit::of_toml(path);
-    let (text, _) = decode(limit.read(path)?).map_err(|found| io::Error::new(ErrorKind::InvalidData, found))?;
+    let bytes = interrupted::read_whole(&[path], || limit.read(path))??;
+    let (text, _) = decode(bytes).map_err(|found| io::Error::new(ErrorKind::InvalidData, found))?;
     // A stored scenario has a table for each member.
     let max = MAX_TOML_TABLES + if limit.megabytes == Limit::STORED.megabytes { MAX_ROWS } else { 0 };
     match estimate_table_count(&text) {

@@ -35,9 +35,7 @@ impl Scenario {
     /// # Errors
     /// Everything that is wrong with the file or an edit, each with its place.
     pub fn review(path: &Path, sets: &[(String, String)]) -> Result<(Scenario, Vec<Problem>, Vec<String>), Problems> {
-        let shown = path.display().to_string();
-        let text = crate::input::read_toml(path).map_err(|error| load::unreadable(&shown, &error))?;
-        Scenario::review_text(path, &text, sets)
+        load::with_text(path, &|text| Scenario::review_text(path, text, sets))
     }
 
     /// Reads a scenario like [`Scenario::load_with`], as if the file at `path` contained `text`.

@@ -110,3 +110,5 @@ mod versions;
 mod whole_way;
 mod without;
 mod words;
+#[cfg(target_os = "linux")]
+mod writer;

@@ -1,6 +1,7 @@
 //! Options and arguments that several commands share, and errors in the command line.
 
 pub(super) mod help;
+pub(super) mod new_files;
 pub(super) mod plot_option;
 pub(super) mod result_folders;
 pub(super) mod run_options;

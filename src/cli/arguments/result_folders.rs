@@ -4,9 +4,11 @@ use crate::cli::{Failure, messages, plot_option};
 use crate::error::Error;
 use crate::experiment::origin::has_mixed_value_units;
 use crate::export::{Drawing, Plots};
-use crate::folder::{Delivery, Manifest, State, leave, refuse_old, refuse_results};
+use crate::folder::{Delivery, Manifest, RUNS, State, Writer, leave, refuse_old, refuse_results};
+use crate::scenario::{Problems, unreadable};
 use crate::tables::Tables;
 use crate::text::quoted;
+use folkmoot_model::input::interrupted::wait_for_writer;
 use std::path::{Path, PathBuf};
 
 /// Where results of this name lie if nobody says otherwise: what pictures call their folder, wherever it is.
@@ -19,6 +21,8 @@ pub fn default_folder(name: &str) -> String {
 /// # Errors
 /// As [`Tables::open`].
 pub fn open_tables(folder: &Path, worlds: &[String]) -> Result<Tables, Failure> {
+    // Only the start of other results takes the table of runs away; a sweep that is running may add to it.
+    wait_for_writer(&folder.join(RUNS)).map_err(|error| Problems::from(unreadable(&folder.display().to_string(), &error)))?;
     let tables = Tables::open(folder, worlds)?;
     let manifest = Manifest::read(folder)?;
     if manifest.as_ref().is_some_and(|manifest| has_mixed_value_units(folder, manifest)) {
@@ -87,6 +91,7 @@ pub fn ensure_unused(
     force: bool,
     resume: bool,
 ) -> Result<(), Failure> {
+    report_set_aside(&Writer::repair(folder)?);
     refuse_results(folder)?;
     let beginning = folder.join(checkpoint);
     if beginning.exists() && !resume && !force {

@@ -9,11 +9,11 @@ use super::progress::with_variant_bar;
 use super::run_options::{self, STOP};
 use super::scenario::EditOptions;
 use super::variant::{self, Alternative, Files};
-use super::{Failure, Output, messages, result_folders};
+use super::{Failure, Output, messages};
 use crate::error::Error;
 use crate::experiment::brief::{BriefRequest, Priorities, brief};
 use crate::export::brief::html;
-use crate::folder::{csv_table, refuse_results, withdraw};
+use crate::folder::{csv_table, refuse_results};
 use crate::report::brief::{AssumptionsReport, BriefReport, PageOptions};
 use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
@@ -134,7 +134,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     // An empty file removes the table of an earlier page.
     let output = output.file("trials.csv", if options.for_researchers { report.trials_csv() } else { Vec::new() });
     let file = args.out.join("brief.html");
-    result_folders::report_set_aside(&withdraw(&args.out, &print::PRINTED_FILES)?);
+    let output = print::PRINTED_FILES.iter().fold(output, |output, name| output.file(name, Vec::new()));
     output.deliver(&args.out, &file)?;
     // Tables for researchers take as many sheets as they need.
     let n_sheets = 1 + usize::from(page.attempt.is_some() || !page.timeline.is_empty());

@@ -5,8 +5,8 @@
 
 use super::browser::{BROWSER_VARIABLE, BrowserError, Browsers};
 use crate::cli::{Failure, messages, result_folders};
-use crate::error::Error;
-use crate::folder::leave;
+use crate::error::{Error, refusal};
+use crate::folder::{Terms, folder_and_name, leave_on};
 use std::ffi::OsString;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -42,6 +42,7 @@ pub fn print(browsers: &Browsers, page: &Path, sheets: usize) -> Result<(), Fail
     // A browser resolves `..` without regard to links, and does not take the `\\?\` paths of `canonicalize` on Windows.
     let absolute = if cfg!(windows) { std::path::absolute(page) } else { page.canonicalize() };
     let absolute = absolute.map_err(Error::io("find", page))?;
+    let html = fs::read(page).map_err(Error::io("read", page))?;
     let mut best: Option<(Pdf, Option<Vec<u8>>)> = None;
     for browser_path in &browsers.programs {
         let job = PrintJob { browsers, browser_path, page_path: &absolute };
@@ -73,8 +74,13 @@ pub fn print(browsers: &Browsers, page: &Path, sheets: usize) -> Result<(), Fail
         messages::say("the page takes two sheets: fewer rule sets, or shorter titles, may fit on one");
     }
     let also = if png.is_some() { " and .png" } else { "" };
-    let files = [(PRINTED_FILES[0], pdf.bytes), (PRINTED_FILES[1], png.unwrap_or_default())];
-    result_folders::report_set_aside(&leave(page.parent().expect("the page lies in a folder"), &files, true)?.aside);
+    let files = [(PRINTED_FILES[0], &pdf.bytes[..]), (PRINTED_FILES[1], png.as_deref().unwrap_or_default())];
+    let check = || match fs::read(page).is_ok_and(|now| now == html) {
+        true => Ok(()),
+        false => Err(refusal(page, "a page that has changed meanwhile", "the page that was printed", "repeat the command")),
+    };
+    let terms = Terms { force: true, check: Some(&check), ..Terms::default() };
+    result_folders::report_set_aside(&leave_on(folder_and_name(page).0, &files, &terms)?.aside);
     messages::say(&format!("printed: {}{also}", page.with_file_name(PRINTED_FILES[0]).display()));
     Ok(())
 }

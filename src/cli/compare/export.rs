@@ -20,6 +20,7 @@ pub const TABLES: [&str; 2] = [CONTRASTS, CHANGES_FILE];
 pub fn attach_files<'r>(output: Output<'r>, report: &'r CompareReport, command: &'r str) -> Output<'r> {
     let names: Vec<&str> = report.variants.iter().map(|variant| variant.label.as_str()).collect();
     let output = output.file(CONTRASTS, contrasts(&report.comparison, &names)).file(CHANGES_FILE, changes_table(report));
+    let output = output.superseding(&["plots/contrasts", "plots/power.", "plots/front."]);
     let stems = stems("contrasts", report.comparison.pairs.iter().map(|pair| report.labels(pair).to_vec()));
     let plots = report.comparison.pairs.iter().zip(stems);
     let output = plots.fold(output, |output, (pair, stem)| output.picture(&stem, contrast_plot(report, pair, command)));

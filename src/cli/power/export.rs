@@ -4,9 +4,9 @@ use super::sheet::{INDICES, Sheet};
 use super::stages::AtRest;
 use super::text;
 use crate::cli::number_format::header_row;
-use crate::cli::{Failure, Output, messages};
+use crate::cli::{Failure, NewFiles, Output, messages};
 use crate::export::{Chart, Dot, Picture};
-use crate::folder::{csv_table, refuse_old, refuse_results, stems, write_new};
+use crate::folder::{csv_table, folder_and_name, refuse_results, stems};
 use crate::power::{Estimate, Method};
 use crate::report::power::{PowerReport, PowerUnderChange, routes::RoutePower};
 use crate::scenario::NONE;
@@ -21,22 +21,23 @@ type Rows = Vec<Vec<String>>;
 ///
 /// # Errors
 /// If it does not end in `.svg` or `.png`, or exists and `force` is not set.
-pub fn check_plot_path(path: &Path, force: bool) -> Result<(), Failure> {
+pub fn check_plot_path(path: &Path, force: bool) -> Result<NewFiles, Failure> {
     if !path.extension().is_some_and(|extension| extension == "svg" || extension == "png") {
         let found = format!("`{}`", path.display());
         return Err(Failure::wrong("--out", &found, "a file that ends in .svg or .png", "`--out power.svg`"));
     }
-    Ok(refuse_old(path, force, "use `--force` to overwrite it, or `--out` with another name")?)
+    let (folder, name) = folder_and_name(path);
+    Ok(NewFiles::claim(folder, &[name], force, "use `--force` to overwrite it, or `--out` with another name")?)
 }
 
 /// Draws one body.
 ///
 /// # Errors
 /// If the plot cannot be drawn or written.
-pub fn write_plot(sheet: &Sheet, path: &Path, command: &str) -> Result<(), Failure> {
+pub fn write_plot(sheet: &Sheet, path: &Path, claim: &NewFiles, command: &str) -> Result<(), Failure> {
     let drawing = seat_plot(sheet, "Weight and power", command).draw()?;
     let bytes = if path.extension().is_some_and(|extension| extension == "png") { drawing.png()? } else { drawing.svg() };
-    Ok(write_new(path, &bytes)?)
+    Ok(claim.write(&[&bytes])?)
 }
 
 /// Adds what goes into the folder: two tables, and a picture of every stage in which some seats have more power than others.
@@ -78,8 +79,8 @@ pub fn attach_files<'r>(
         messages::say(&format!("no plot for stages whose seats all have equal weight and power: {}", unplotted.join(", ")));
     }
     let hint = "use `--force` to overwrite it, or `--out DIR` to write elsewhere";
-    files.iter().try_for_each(|(name, _)| refuse_old(&folder.join(name), force, hint))?;
-    Ok(output)
+    let claim = NewFiles::claim(folder, &Vec::from_iter(files.iter().map(|(name, _)| name)), force, hint)?;
+    Ok(output.claimed(claim).superseding(&["plots/weight_and_power"]))
 }
 
 /// Writes the rows of day 0 and, if changes alter them, those under each change, with a last column `under` that tells them apart.

@@ -140,10 +140,10 @@ fn run_on_weights(args: &Args) -> Result<ExitCode, Failure> {
         }
     };
     let sheet = input::compute_sheet(given, args.quota.as_deref(), args.seed.unwrap_or(DEFAULT_SEED))?;
-    args.out.iter().try_for_each(|path| export::check_plot_path(path, args.force))?;
+    let claim = args.out.as_ref().map(|path| export::check_plot_path(path, args.force)).transpose()?;
     Output::new(args.json, || text::render_sheet(&sheet, &[], &str::to_owned), || &sheet).print()?;
-    if let Some(path) = &args.out {
-        export::write_plot(&sheet, path, &reproducing_command(args))?;
+    if let Some((path, claim)) = args.out.as_ref().zip(claim) {
+        export::write_plot(&sheet, path, &claim, &reproducing_command(args))?;
         messages::say(&format!("plot: {}", path.display()));
     }
     Ok(ExitCode::SUCCESS)

@@ -3,8 +3,8 @@
 use super::{RecordArgs, SimulationArgs, estimates_line, left_out_line, paragraph};
 use crate::cli::command_line::file_name;
 use crate::cli::number_format::{aligned_table, count, header_row};
-use crate::cli::{Failure, Output, messages};
-use crate::folder::{refuse_old, write_new};
+use crate::cli::{Failure, NewFiles, Output, messages};
+use crate::folder::folder_and_name;
 use crate::records::{Fit, fit};
 use crate::text::quoted;
 use folkmoot_base::format::percent;
@@ -57,11 +57,10 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     };
     let (table, hint) =
         (PathBuf::from(format!("{stem}_voters.csv")), "`--force` overwrites it, `--out FILE.toml` writes elsewhere");
-    [&args.out, &table].into_iter().try_for_each(|path| refuse_old(path, args.force, hint))?;
+    let (folder, name) = folder_and_name(&args.out);
+    let files = NewFiles::claim(folder, &[name, folder_and_name(&table).1], args.force, hint)?;
     let fitted = fit(&args.record.open()?, &file_name(&table), &args.simulation.options(&args.record))?;
-    let had_table = table.exists();
-    write_new(&table, &fitted.voter_table)?;
-    write_new(&args.out, fitted.scenario.as_bytes()).inspect_err(|_| drop((!had_table).then(|| std::fs::remove_file(&table))))?;
+    files.write(&[fitted.scenario.as_bytes(), &fitted.voter_table])?;
     Output::new(args.json, || text(&fitted), || &fitted).print()?;
     messages::say(&format!("wrote {shown} and {}; `folkmoot run {}` runs it", table.display(), quoted(&shown)));
     Ok(ExitCode::SUCCESS)

@@ -2,8 +2,8 @@
 
 use super::{nonzero, paragraph, report};
 use crate::cli::number_format::{aligned_table, count, header_row, more_line};
-use crate::cli::{Failure, Output};
-use crate::folder::{refuse_old, refuse_results};
+use crate::cli::{Failure, NewFiles, Output};
+use crate::folder::refuse_results;
 use crate::records::{ImportSummary, Record, import};
 use crate::text::shortened;
 use folkmoot_base::format::{percent, trimmed};
@@ -86,10 +86,10 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     }
     refuse_results(&args.out)?;
     let hint = "`--force` replaces it, `--out DIR` writes elsewhere";
-    Record::FILES.iter().chain(&[Record::MANIFEST]).try_for_each(|name| refuse_old(&args.out.join(name), args.force, hint))?;
+    let claim = NewFiles::claim(&args.out, &[&Record::FILES[..], &[Record::MANIFEST]].concat(), args.force, hint)?;
     let imported = import(&args.files, args.map.as_deref())?;
     report(&imported.notes);
-    let output = Output::new(args.json, || text(&imported.summary, &args.out), || &imported.summary);
+    let output = Output::new(args.json, || text(&imported.summary, &args.out), || &imported.summary).claimed(claim);
     imported.files().into_iter().fold(output, |output, (name, bytes)| output.file(name, bytes)).deliver(&args.out, &args.out)
 }
 

@@ -64,6 +64,7 @@ pub fn run_rule_changes(args: &Args) -> Result<ExitCode, Failure> {
     let command = reproducing_command(args, &scenario, replicates);
     Output::new(args.json, || rule_changes_text::render(&request, &report, &command), || &report)
         .file(SENSITIVITY, estimates::reforms(&report.found, &metrics))
+        .superseding(&["plots/tornado."])
         .deliver(&out, &out.join(SENSITIVITY))?;
     Ok(ExitCode::from(if report.found.runs_failed > 0 { 3 } else { 0 }))
 }

@@ -7,8 +7,7 @@
 
 use super::Args;
 use super::forward::{self, Forwarded};
-use crate::cli::{Failure, messages};
-use crate::folder::{refuse_old, write_new};
+use crate::cli::{Failure, NewFiles, messages};
 use crate::text::quoted;
 use clap::ArgMatches;
 use std::path::{Path, PathBuf};
@@ -38,10 +37,8 @@ pub fn write(args: &Args, name: &str, out: &Path, parts: u64) -> Result<(), Fail
     let files = [format!("{name}.sbatch"), format!("{name}-merge.sbatch")].map(PathBuf::from);
     let force = args.running.folder_options.force;
     let hint = "submit it as it is, or delete it; `--force` replaces it, and makes the jobs replace their results too";
-    files.iter().try_for_each(|path| refuse_old(path, force, hint))?;
-    for (path, text) in files.iter().zip([jobs.array_script(), jobs.merge_script()]) {
-        write_new(path, text.as_bytes())?;
-    }
+    let claim = NewFiles::claim(Path::new(""), &files, force, hint)?;
+    claim.write(&[jobs.array_script().as_bytes(), jobs.merge_script().as_bytes()])?;
     let [array, merge] = files.map(|path| shell_quoted_path(&path));
     // `--parsable` prints `ID;CLUSTER` on a site with several clusters.
     messages::print(&format!("job=$(sbatch --parsable {array}) && sbatch --dependency=afterok:\"${{job%%;*}}\" {merge}\n"))?;

@@ -4,9 +4,9 @@
 //!   Output::new(args.json, || words, || object).file("table.csv", bytes).picture("stem", picture).deliver(folder, folder)
 //! ```
 
-use crate::cli::{Failure, messages, plot_option, result_folders};
+use crate::cli::{Failure, NewFiles, messages, plot_option, result_folders};
 use crate::export::{Picture, Plots};
-use crate::folder::leave;
+use crate::folder::{Terms, leave_on};
 use serde::Serialize;
 use std::path::Path;
 use std::process::ExitCode;
@@ -18,6 +18,8 @@ pub struct Output<'a> {
     pub text: String,
     files: Vec<(String, Vec<u8>)>,
     plots: Vec<(String, Picture<'a>)>,
+    earlier: &'static [&'static str],
+    claim: Option<NewFiles>,
 }
 
 impl<'a> Output<'a> {
@@ -28,7 +30,7 @@ impl<'a> Output<'a> {
 
     /// Of a verb that only people ask.
     pub fn from_text(text: String) -> Self {
-        Output { text, files: Vec::new(), plots: Vec::new() }
+        Output { text, files: Vec::new(), plots: Vec::new(), earlier: &[], claim: None }
     }
 
     /// The same with a table or a page.
@@ -41,6 +43,16 @@ impl<'a> Output<'a> {
     pub fn picture(mut self, stem: &str, picture: Picture<'a>) -> Self {
         self.plots.extend(cfg!(feature = "plots").then(|| (format!("plots/{stem}"), picture)));
         self
+    }
+
+    /// Takes away the files of an earlier answer whose names begin in one of these ways, unless this one has them too.
+    pub fn superseding(self, earlier: &'static [&'static str]) -> Self {
+        Output { earlier, ..self }
+    }
+
+    /// Refuses to write if another command has written the claimed files in the meantime.
+    pub fn claimed(self, claim: NewFiles) -> Self {
+        Output { claim: Some(claim), ..self }
     }
 
     /// Draws the pictures, and gives all files by their names in a folder.
@@ -67,8 +79,18 @@ impl<'a> Output<'a> {
     /// # Errors
     /// When nothing can be printed or the disk refuses; the old files are then still there.
     pub fn deliver(mut self, folder: &Path, entry: &Path) -> Result<ExitCode, Failure> {
-        self.print()?;
-        result_folders::report_set_aside(&leave(folder, self.draw(), true)?.aside);
+        // An answer that may still be refused must not be printed first.
+        if self.claim.is_none() {
+            self.print()?;
+        }
+        self.draw();
+        let files = Vec::from_iter(self.files.iter().map(|(name, bytes)| (name.as_str(), bytes.as_slice())));
+        let check = || self.claim.as_ref().map_or(Ok(()), NewFiles::check);
+        let delivery = leave_on(folder, &files, &Terms { force: true, earlier: self.earlier, check: Some(&check) })?;
+        result_folders::report_set_aside(&delivery.aside);
+        if self.claim.is_some() {
+            self.print()?;
+        }
         messages::say(&format!("results: {}", entry.display()));
         Ok(ExitCode::SUCCESS)
     }

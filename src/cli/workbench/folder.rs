@@ -2,11 +2,12 @@
 
 use super::rejection::Rejection;
 use crate::cli::Failure;
+use crate::cli::result_folders::report_set_aside;
 use crate::edit::Tree;
 use crate::error::Error;
+use crate::folder::{Existing, Writer};
 use crate::scenario::{Document, Problems};
 use std::fs;
-use std::io::Write;
 use std::path::{Component, Path, PathBuf};
 use std::time::SystemTime;
 
@@ -89,10 +90,16 @@ pub fn create(stem: &str, text: &str) -> Result<PathBuf, Error> {
     let is_free = |path: &Path| fs::symlink_metadata(path).is_err();
     let has_text =
         |path: &Path| contains(path) && path.is_file() && folkmoot_model::input::read_toml(path).is_ok_and(|old| old == text);
-    let path = names.into_iter().find(|path| is_free(path) || has_text(path)).expect("numbers do not end");
-    if is_free(&path) {
-        let mut file = fs::File::create_new(&path).map_err(Error::io("write", &path))?;
-        file.write_all(text.as_bytes()).inspect_err(|_| drop(fs::remove_file(&path))).map_err(Error::io("write", &path))?;
+    let choose = || names.clone().find(|path| is_free(path) || has_text(path)).expect("numbers do not end");
+    // A file that is reused needs no lock, which a read-only folder would refuse.
+    if let Some(path) = Some(choose()).filter(|path| !is_free(path)) {
+        return Ok(path);
     }
+    let mut writer = Writer::lock(Path::new(""))?;
+    let path = choose();
+    if is_free(&path) {
+        writer.put(&path, text.as_bytes(), Existing::SetAside)?;
+    }
+    report_set_aside(&writer.commit()?);
     Ok(path)
 }

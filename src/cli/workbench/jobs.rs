@@ -9,7 +9,7 @@ use super::worker::lock;
 use super::{editor, folder};
 use crate::edit::{apply, quoted};
 use crate::error::Error;
-use crate::folder::write_new;
+use crate::folder::{Existing, Writer, write_new};
 use crate::report::brief::MAX_NAME_LENGTH;
 use crate::report::command_line::{Line, with_seed};
 use crate::scenario::portable;
@@ -129,13 +129,14 @@ fn brief_arguments(pair: &Pair, out: &Path) -> Result<Vec<String>, Rejection> {
         return Err(Rejection::invalid("A brief compares two rule sets. Change a rule first."));
     }
     let mut files = Vec::new();
+    let mut writer = Writer::create(out.parent().unwrap_or(out))?;
     for ((name, side), title) in ["baseline.toml", "draft.toml"].into_iter().zip(&pair.sides).zip(brief_titles(pair)) {
         let edits = [&side.shared_defaults[..], &[("title".to_owned(), quoted(&title))]].concat();
-        let (file, text) =
-            (out.with_file_name(name), apply(name, &snapshot(side), &with_seed(&edits, Some(side.scenario.seed)))?);
-        write_new(&file, text.as_bytes())?;
-        files.push(file.display().to_string());
+        let text = apply(name, &snapshot(side), &with_seed(&edits, Some(side.scenario.seed)))?;
+        writer.put(name, text.as_bytes(), Existing::Remove)?;
+        files.push(out.with_file_name(name).display().to_string());
     }
+    writer.commit()?;
     Ok(files)
 }
 

@@ -239,7 +239,9 @@ impl Session {
             let preview = Preview::new(old, &self.texts[1]);
             return Ok(json!({ "receipt": receipt, "preview": preview, "is_conflict": old != self.file.text }));
         }
-        self.file.write(&self.texts[1])?;
+        if !self.file.write_if_unchanged(&self.texts[1], now.as_ref().map(TextFile::bytes))? {
+            return self.save(None);
+        }
         (self.conflict, self.last_key) = (None, None);
         Ok(json!({}))
     }

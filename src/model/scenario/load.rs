@@ -7,6 +7,7 @@ use super::result_tables::Tables;
 use super::version_files::{self, VersionFiles};
 use super::{Scenario, ambiguous_numbers, member_table, read, report, resolve, retired, set, write};
 use crate::attack::Move;
+use crate::input::interrupted::{Interrupted, read_whole};
 use crate::input::{MAX_ROWS, TooLarge};
 use serde::Deserialize;
 use std::cell::LazyCell;
@@ -16,9 +17,13 @@ use toml_edit::{DocumentMut, Item};
 
 /// Reads a file after the given edits.
 pub fn load(path: &Path, sets: &[(String, String)], results: &Tables) -> Result<(Scenario, Vec<Problem>), Problems> {
-    let shown = path.display().to_string();
-    let text = crate::input::read_toml(path).map_err(|error| unreadable(&shown, &error))?;
-    parse(&shown, &text, path.parent(), sets, results)
+    with_text(path, &|text| parse(&path.display().to_string(), text, path.parent(), sets, results))
+}
+
+/// Calls `load` with the text of a file, and again if the file was replaced meanwhile: its tables may have been replaced with it.
+pub fn with_text<T>(path: &Path, load: &dyn Fn(&str) -> Result<T, Problems>) -> Result<T, Problems> {
+    let problem = |error| unreadable(&path.display().to_string(), &error);
+    read_whole(&[path], || load(&crate::input::read_toml(path).map_err(problem)?)).map_err(problem)?
 }
 
 /// Reads a text after the given edits. Tables lie in `folder`; without one they cannot be read.
@@ -136,6 +141,9 @@ pub fn portable(text: &str, resolved: &str) -> String {
 pub fn unreadable(shown: &str, error: &Error) -> Problem {
     if let Some(too_large) = TooLarge::of(error) {
         return Problem::of_file(shown, too_large.to_string()).hint(too_large.hint);
+    }
+    if let Some(interrupted) = Interrupted::of(error) {
+        return Problem::of_file(shown, interrupted.to_string()).hint(Interrupted::HINT);
     }
     match error.kind() {
         ErrorKind::NotFound => Problem::of_file(shown, "expected a file, found nothing of this name")

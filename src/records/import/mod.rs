@@ -61,8 +61,7 @@ pub struct Imported {
 /// format that is only found in a folder is skipped with a note.
 pub fn import(paths: &[PathBuf], mapping: Option<&Path>) -> Result<Imported, Problems> {
     if let ([folder], None) = (paths, mapping)
-        && folder.join(Record::MANIFEST).exists()
-        && Record::is_in(folder)
+        && store::is_stored(folder)
     {
         return store::read(folder).map(checked);
     }

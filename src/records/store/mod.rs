@@ -4,7 +4,7 @@ mod manifest;
 mod open;
 
 pub(crate) use manifest::StoredPoll;
-pub(crate) use open::read;
+pub(crate) use open::{is_stored, read};
 
 use crate::import::{DifferingResult, Dropped, Imported};
 use crate::record::{Discrepancy, Outcome, Record};
@@ -56,6 +56,7 @@ impl Imported {
             })
         });
         let register = csv(["voter", "weight"], holders.iter().map(|(name, weight)| [name.clone(), weight.to_string()]));
+        // The first is written last, and without it a folder is no record.
         let mut files = vec![
             (PROPOSALS, csv(header, rows)),
             (BALLOTS, csv(["proposal", "voter", "choice", "weight", "time"], ballots)),

@@ -8,6 +8,7 @@ use crate::rule::Rules;
 use crate::table::{Content, Notation, Writer};
 use crate::{invalid, settings};
 use folkmoot_model::input::Limit;
+use folkmoot_model::input::interrupted::{read_whole, wait_for_writer};
 use folkmoot_model::scenario::{Problem, Problems};
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -22,7 +23,8 @@ impl Record {
     /// assumed as on import.
     ///
     /// # Errors
-    /// When the folder holds no record or one of a later format, or one of its files cannot be read.
+    /// When the folder holds no record or one of a later format, one of its files cannot be read, or an import into it
+    /// was interrupted.
     pub fn open(folder: &Path) -> Result<(Record, Vec<Problem>), Problems> {
         let Imported { record, summary, mut notes } = read(folder)?;
         if summary.repeated + summary.replaced > 0 {
@@ -39,8 +41,18 @@ impl Record {
     }
 }
 
-/// Reads all files of a record.
+/// Returns whether a folder holds a record with a manifest, or an import into it has not ended.
+pub fn is_stored(folder: &Path) -> bool {
+    wait_for_writer(&folder.join(PROPOSALS)).is_err() || folder.join(Record::MANIFEST).exists() && Record::is_in(folder)
+}
+
+/// Reads all files of a record, as one import left them.
 pub fn read(folder: &Path) -> Result<Imported, Problems> {
+    let paths = Vec::from_iter(Record::FILES.iter().chain(&[Record::MANIFEST]).map(|name| folder.join(name)));
+    read_whole(&paths, || read_files(folder)).map_err(|error| settings::cannot_read(folder, &error, "import the record again"))?
+}
+
+fn read_files(folder: &Path) -> Result<Imported, Problems> {
     let name = folder.display().to_string();
     if !Record::is_in(folder) {
         let found = if folder.is_dir() {

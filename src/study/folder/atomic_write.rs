@@ -1,5 +1,6 @@
-//! Atomic file writes: write under a temporary name, then rename. Links are never followed, since their targets are not
-//! Folkmoot's: a rename replaces the link, and an in-place write is rejected.
+//! Single files of a result folder, whose lock is held and whose manifest says when it is whole; all others go through
+//! [`super::Writer`]. Links are never followed, since their targets are not Folkmoot's: a rename replaces the link, and an
+//! in-place write is rejected.
 
 use crate::error::{Error, refusal};
 use std::fs::{self, File, OpenOptions};
@@ -18,6 +19,11 @@ fn temporary_path(path: &Path) -> PathBuf {
 /// Whether a file name is one of ours that a crash may leave behind.
 pub fn is_temporary(name: &str) -> bool {
     name.starts_with('.') && name.ends_with(".tmp")
+}
+
+/// Whether anything has this name, even a link that leads nowhere.
+pub fn exists(path: &Path) -> bool {
+    fs::symlink_metadata(path).is_ok()
 }
 
 /// Whether there is a link here, wherever it leads.
@@ -60,9 +66,17 @@ pub fn bytes_writer<'b>(path: &'b Path, bytes: &'b [u8]) -> impl FnOnce(&mut Fil
 /// # Errors
 /// That of `write`, and when the file cannot be made or renamed.
 pub fn replace_with(path: &Path, write: impl FnOnce(&mut File) -> Result<(), Error>) -> Result<(), Error> {
-    let mut ready = StagedFiles::default();
-    ready.add(path, write)?;
-    ready.place()
+    let temporary = temporary_path(path);
+    remove_temporary(path);
+    let mut file = File::create_new(&temporary).map_err(Error::io("write", path))?;
+    write(&mut file)
+        .and_then(|()| file.sync_all().and_then(|()| fs::rename(&temporary, path)).map_err(Error::io("write", path)))
+        .inspect_err(|_| remove_temporary(path))
+}
+
+/// Removes what a crash left of a new file, or a link that somebody put there.
+pub fn remove_temporary(path: &Path) {
+    let _ = fs::remove_file(temporary_path(path));
 }
 
 /// Refuses a file that is there already and may not be replaced; `hint` says what leads on.
@@ -70,60 +84,10 @@ pub fn replace_with(path: &Path, write: impl FnOnce(&mut File) -> Result<(), Err
 /// # Errors
 /// When there is one, without `force`.
 pub fn refuse_old(path: &Path, force: bool, hint: &str) -> Result<(), Error> {
-    if force || fs::symlink_metadata(path).is_err() {
+    if force || !exists(path) {
         return Ok(());
     }
     Err(refusal(path, "a file that is already there", "a new file", hint))
-}
-
-/// Writes a file, whether one is there or not; its folder is made.
-///
-/// # Errors
-/// When the disk refuses; the old file is then still there.
-pub fn write_new(path: &Path, bytes: &[u8]) -> Result<(), Error> {
-    if let Some(folder) = path.parent().filter(|folder| !folder.as_os_str().is_empty()) {
-        fs::create_dir_all(folder).map_err(Error::io("make the folder", folder))?;
-    }
-    replace_with(path, bytes_writer(path, bytes))
-}
-
-/// Files that lie ready under temporary names, so that all of them are on the disk before the first takes its place.
-#[derive(Default)]
-pub struct StagedFiles(Vec<PathBuf>);
-
-impl StagedFiles {
-    /// Makes a file ready for its place at `path`.
-    ///
-    /// # Errors
-    /// That of `write`, and when the file cannot be made. None of the files is then left.
-    pub fn add(&mut self, path: &Path, write: impl FnOnce(&mut File) -> Result<(), Error>) -> Result<(), Error> {
-        let temporary = temporary_path(path);
-        // What a crash left, or a link that somebody put there.
-        let _ = fs::remove_file(&temporary);
-        let mut file = OpenOptions::new().write(true).create_new(true).open(&temporary).map_err(Error::io("write", path))?;
-        self.0.push(path.to_owned());
-        write(&mut file)?;
-        file.sync_all().map_err(Error::io("write", path))
-    }
-
-    /// Gives all files their places, the last that was added first.
-    ///
-    /// # Errors
-    /// When one cannot be renamed; it and those after it are then gone, and the old files are there.
-    pub fn place(mut self) -> Result<(), Error> {
-        while let Some(path) = self.0.last() {
-            fs::rename(temporary_path(path), path).map_err(Error::io("write", path))?;
-            self.0.pop();
-        }
-        Ok(())
-    }
-}
-
-impl Drop for StagedFiles {
-    fn drop(&mut self) {
-        // Nothing can be done if this fails too; the first error is the one to tell.
-        self.0.iter().for_each(|path| drop(fs::remove_file(temporary_path(path))));
-    }
 }
 
 /// Removes the file at `path` and its temporary file; a file that is not there is removed already.
@@ -140,18 +104,13 @@ pub fn remove(path: &Path) -> Result<(), Error> {
     Ok(())
 }
 
-/// Gives the file at `path` another name, `summary.csv` becoming `summary.kept.csv`, and says which.
-///
-/// # Errors
-/// When the disk refuses.
-pub fn set_aside(path: &Path) -> Result<PathBuf, Error> {
+/// Returns a free name for a file that is in the way: `summary.kept.csv` for `summary.csv`.
+pub fn kept_path(path: &Path) -> PathBuf {
     let [stem, end] = [path.file_stem(), path.extension()].map(|part| part.unwrap_or_default().to_string_lossy());
     let name = |number: u32| match number {
         1 => format!("{stem}.kept.{end}"),
         number => format!("{stem}.kept{number}.{end}"),
     };
-    let free = (1..).map(|number| path.with_file_name(name(number))).find(|path| fs::symlink_metadata(path).is_err());
-    let free = free.expect("a folder holds fewer files than there are numbers");
-    fs::rename(path, &free).map_err(Error::io("rename", path))?;
-    Ok(free)
+    let free = (1..).map(|number| path.with_file_name(name(number))).find(|path| !exists(path));
+    free.expect("a folder holds fewer files than there are numbers")
 }

@@ -8,13 +8,14 @@
 //!   --force    | start   | start over              | start over         | start over       | refused
 //! ```
 //!
-//! Starting over first records what will be run; only once that is on disk are old results removed, and only files that Folkmoot
+//! Starting over records what will be run and removes the old results in one write, but only the files that Folkmoot
 //! wrote (see `owned_files`). The folder itself may be a link, but no link inside it is followed.
 
 use super::file_names::{BLOCKS, EARLIER, MANIFEST, RUNS, SIDECAR, TIMING};
 use super::lock::Lock;
 use super::manifest::{Manifest, State};
 use super::owned_files::{self, BOOKKEEPING_FILES, DERIVED_FILES, Hashes};
+use super::writer::{Existing, Writer};
 use super::{CHECKPOINT, RECOVERY, STAGES, SUMMARY, WITHOUT, WITHOUT_HONEST, atomic_write};
 use crate::error::{Error, refusal};
 use crate::runs::{Identity, identity};
@@ -49,6 +50,8 @@ pub struct Folder {
     _lock: Lock,
     /// Results to be replaced.
     previous_manifest: Option<Manifest>,
+    /// Files that the repair of an interrupted write has renamed.
+    set_aside: Vec<PathBuf>,
     /// Hashes that are known already, by file.
     file_hashes: Mutex<Hashes>,
 }
@@ -91,9 +94,10 @@ impl Folder {
     /// When it holds results and the mode is [`Mode::Fresh`], when it holds anything else, when another process holds it, and
     /// when the disk refuses.
     pub fn open(path: &Path, mode: Mode) -> Result<(Folder, Option<Manifest>), Error> {
+        let set_aside = Writer::repair(path)?;
         ensure_no_foreign_files(path)?;
         fs::create_dir_all(path).map_err(Error::io("make the folder", path))?;
-        let mut folder = Folder::lock_with_retries(path, 0)?;
+        let mut folder = Folder { set_aside, ..Folder::lock_with_retries(path, 0)? };
         // Another process may have come and gone before the lock.
         ensure_no_foreign_files(path)?;
         let Some(manifest) = Manifest::read(path)? else { return Ok((folder, None)) };
@@ -113,6 +117,7 @@ impl Folder {
             _lock: Lock::take(path, LOCK_FILE, patience)?,
             path: path.to_owned(),
             previous_manifest: None,
+            set_aside: Vec::new(),
             file_hashes: Mutex::default(),
         })
     }
@@ -121,30 +126,36 @@ impl Folder {
     /// somebody else that are in the way get other names, which are given.
     ///
     /// # Errors
-    /// When the disk refuses. What there was is still there if it did not take the new files.
+    /// When the disk refuses. What there was is then still there.
     pub fn begin(&self, manifest: &Manifest, inputs: &[(&str, &[u8])]) -> Result<Vec<PathBuf>, Error> {
-        let text = manifest.text();
-        let mut ready = atomic_write::StagedFiles::default();
-        for (name, bytes) in inputs.iter().chain([&(MANIFEST, text.as_bytes())]) {
-            let path = self.path.join(name);
-            ready.add(&path, atomic_write::bytes_writer(&path, bytes))?;
-        }
-        let mut aside = Vec::new();
+        let mut writer = Writer::lock(&self.path)?;
+        writer.put(MANIFEST, manifest.text().as_bytes(), Existing::Overwrite)?;
         for name in owned_files::known_file_names().filter(|name| *name != MANIFEST) {
             let path = self.path.join(name);
+            if owned_files::is_beyond_link(&self.path, name) {
+                continue;
+            }
+            atomic_write::remove_temporary(&path);
             let input = inputs.iter().find(|(input, _)| *input == name).map(|(_, bytes)| *bytes);
             let is_needed = || owned_files::result_files(manifest.sweep.is_some()).any(|result| result == name);
             match input {
-                // What is an input is replaced by it in the end, so that one of the two is always there.
-                Some(bytes) if self.is_replaceable(name) || fs::read(&path).is_ok_and(|there| there == bytes) => {}
-                None if self.is_replaceable(name) => atomic_write::remove(&path)?,
-                _ if is_needed() && !owned_files::is_beyond_link(&self.path, name) => aside.push(atomic_write::set_aside(&path)?),
-                _ => {}
+                // The command may have been started with this file, so one version of it is always there.
+                Some(bytes) if self.is_replaceable(name) || fs::read(&path).is_ok_and(|there| there == bytes) => {
+                    writer.put(name, bytes, Existing::Overwrite)?;
+                }
+                Some(bytes) => drop(writer.put(name, bytes, Existing::SetAside)?),
+                None if self.is_replaceable(name) => writer.take_away(name, Existing::Remove)?,
+                None if is_needed() => writer.take_away(name, Existing::SetAside)?,
+                None => {}
             }
         }
+        for (name, bytes) in inputs.iter().filter(|(name, _)| !owned_files::is_known_file(name)) {
+            writer.put(name, bytes, Existing::Overwrite)?;
+        }
+        let aside = writer.commit()?;
         // The folder of plots stays if somebody else's files are in it.
         let _ = fs::remove_dir(self.path.join("plots"));
-        ready.place().map(|()| aside)
+        Ok([self.set_aside.clone(), aside].concat())
     }
 
     /// Where it is.

@@ -38,12 +38,14 @@ mod requested_outputs;
 mod rows;
 pub(crate) mod series;
 pub(crate) mod stages;
+mod staging;
 pub(crate) mod summary;
 pub(crate) mod table;
 mod table_format;
 mod version;
+mod writer;
 
-pub use atomic_write::{refuse_old, write_new};
+pub use atomic_write::refuse_old;
 pub use checkpoint::{Checkpoint, Subject};
 pub use claim::{Claim, Folder, Mode, SHARDS, refuse_more};
 pub use column_type::{Axes, Holds};
@@ -61,12 +63,15 @@ pub use layout::{Entries, Entry, Layout, Stem};
 pub use manifest::{BUILD, Build, Counts, FORMAT_VERSION, Manifest, Part, State, SweepNote};
 pub use number::cell;
 pub use raw::{header as raw_header, refuse_missing as refuse_missing_raw};
-#[doc(hidden)]
-pub use requested_outputs::withdraw;
 pub use requested_outputs::{Delivery, WRITTEN, leave, refuse_results};
+#[doc(hidden)]
+pub use requested_outputs::{Terms, leave_on, written_list};
 pub use rows::Rows;
 pub use series::Date;
 pub use summary::{Finding, LEVEL, Statistics, known, read_back};
 pub use table::csv as csv_table;
 pub(crate) use table::csv_cell;
 pub use table_format::{Format, add_parquet, axes_for, forms, refuse as refuse_format, write_parquet};
+pub use writer::write_new;
+#[doc(hidden)]
+pub use writer::{Existing, Writer, folder_and_name};

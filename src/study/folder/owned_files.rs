@@ -1,7 +1,7 @@
 //! Identifies the files in a result folder that Folkmoot wrote, and whether they are unchanged.
 //!
 //! A finished manifest has every file's hash. A file with a Folkmoot name that is unlisted or has another hash is the user's: it
-//! is never removed, only renamed if its name is needed ([`super::atomic_write::set_aside`]). For unfinished results, and for versions
+//! is never removed, only renamed if its name is needed ([`super::Existing::SetAside`]). For unfinished results, and for versions
 //! that kept no hashes, names decide.
 
 use super::file_names::{BLOCKS, COLUMNS, EARLIER, MANIFEST, OF_ONE_SCENARIO, RECOVERY, SIDECAR, TABLES, TIMING, WITHOUT_HONEST};

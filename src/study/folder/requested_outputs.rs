@@ -3,11 +3,12 @@
 //! An existing file that differs from what Folkmoot wrote is renamed. The manifest records what was written; outside a result
 //! folder, a list of hashes in `sha256sum` format does.
 
-use super::atomic_write;
+use super::atomic_write::exists;
 use super::claim::{Folder, LOCK_RETRIES};
 use super::file_names::MANIFEST;
 use super::manifest::Manifest;
 use super::owned_files::{self, Hashes};
+use super::writer::{Existing, Writer};
 use crate::error::{Error, refusal};
 use crate::runs::identity;
 use folkmoot_model::input::Limit;
@@ -28,6 +29,17 @@ pub struct Delivery {
     pub aside: Vec<PathBuf>,
 }
 
+/// How files are left in a folder.
+#[derive(Default)]
+pub struct Terms<'t> {
+    /// Whether files that are there already are replaced.
+    pub force: bool,
+    /// How the names begin of files that this command may have written earlier. Those that it does not write now are taken away.
+    pub earlier: &'t [&'t str],
+    /// Refuses the write, at a time when nobody else can change the folder.
+    pub check: Option<&'t dyn Fn() -> Result<(), Error>>,
+}
+
 /// Leaves files in a folder, which is made, all of them or none; an empty one takes away what lies under its name. What is there
 /// already stays unless `force` says otherwise.
 ///
@@ -37,38 +49,48 @@ pub struct Delivery {
 /// # Panics
 /// For a name that is not listed, beside results: `--force` would leave it behind.
 pub fn leave(path: &Path, files: &[(impl AsRef<str>, Vec<u8>)], force: bool) -> Result<Delivery, Error> {
+    let files = Vec::from_iter(files.iter().map(|(name, bytes)| (name.as_ref(), bytes.as_slice())));
+    leave_on(path, &files, &Terms { force, ..Terms::default() })
+}
+
+/// Does what [`leave`] does, on further terms. The first file is the one that readers need: see [`Writer`].
+///
+/// # Errors
+/// As [`leave`], and that of the check.
+pub fn leave_on(path: &Path, files: &[(&str, &[u8])], terms: &Terms) -> Result<Delivery, Error> {
     fs::create_dir_all(path).map_err(Error::io("make the folder", path))?;
     let _folder = Folder::lock_with_retries(path, LOCK_RETRIES)?;
+    let mut writer = Writer::lock(path)?;
+    terms.check.map_or(Ok(()), |check| check())?;
     let mut manifest = Manifest::read(path)?;
     let mut alone = read_written_hashes(path);
-    let (mut left, mut ready) = (Delivery::default(), atomic_write::StagedFiles::default());
-    let (mut gone, mut others) = (Vec::new(), Vec::new());
-    for (name, bytes) in files {
-        let name = name.as_ref();
+    let outdated = outdated_names(&alone, files, terms.earlier);
+    let mut left = Delivery::default();
+    for (name, bytes) in files.iter().copied().chain(outdated.iter().map(|name| (name.as_str(), &[][..]))) {
         assert!(manifest.is_none() || owned_files::is_known_file(name), "`{name}` is not among the files of a result folder");
-        let is_there = fs::symlink_metadata(path.join(name)).is_ok();
+        let is_there = exists(&path.join(name));
         if bytes.is_empty() && !is_there {
             continue;
         }
         let place = owned_files::prepare_path(path, name)?;
-        if is_there && !force {
+        if is_there && !terms.force {
             left.kept.push(place);
             continue;
         }
-        let is_ours = match &manifest {
-            Some(manifest) => manifest.owns_file(path, name),
-            None => owned_files::is_as_written(&place, alone.get(name)),
+        let existing = match &manifest {
+            // Other commands may be reading the results, and would miss the file.
+            Some(manifest) if manifest.owns_file(path, name) => Existing::Overwrite,
+            None if owned_files::is_as_written(&place, alone.get(name)) => Existing::Remove,
+            _ => Existing::SetAside,
         };
         if bytes.is_empty() {
-            gone.extend(Some(place).filter(|_| is_ours));
+            writer.take_away(name, existing)?;
+            alone.remove(name);
             continue;
         }
-        ready.add(&place, atomic_write::bytes_writer(&place, bytes))?;
-        if is_there && !is_ours {
-            others.push(place.clone());
-        }
+        let hash = writer.put(name, bytes, existing)?;
         let known = manifest.as_mut().map_or(Some(&mut alone), |manifest| manifest.files.as_mut());
-        known.into_iter().for_each(|known| drop(known.insert(name.to_owned(), identity::sha256(bytes))));
+        known.into_iter().for_each(|known| drop(known.insert(name.to_owned(), hash.clone())));
         left.written.push(place);
     }
     let known = match &manifest {
@@ -76,30 +98,24 @@ pub fn leave(path: &Path, files: &[(impl AsRef<str>, Vec<u8>)], force: bool) -> 
         None => Some((WRITTEN, owned_files::checksum_list(&alone))),
     };
     if let Some((name, text)) = known.filter(|_| !left.written.is_empty()) {
-        let place = path.join(name);
-        ready.add(&place, atomic_write::bytes_writer(&place, text.as_bytes()))?;
+        writer.put(name, text.as_bytes(), Existing::Overwrite)?;
     }
-    left.aside = others.iter().map(|other| atomic_write::set_aside(other)).collect::<Result<_, Error>>()?;
-    ready.place()?;
-    gone.iter().try_for_each(|place| atomic_write::remove(place)).map(|()| left)
+    left.aside = writer.commit()?;
+    Ok(left)
 }
 
-/// Takes outdated files out of a folder without a manifest. One that Folkmoot wrote is removed; any other is renamed, and its new
-/// name is returned.
-///
-/// # Errors
-/// When another process holds the folder for long, and when a file cannot be removed or renamed.
-pub fn withdraw(path: &Path, names: &[&str]) -> Result<Vec<PathBuf>, Error> {
-    let (known, mut aside) = (read_written_hashes(path), Vec::new());
-    for name in names.iter().filter(|name| fs::symlink_metadata(path.join(name)).is_ok()) {
-        let (_folder, place) = (Folder::lock_with_retries(path, LOCK_RETRIES)?, path.join(name));
-        if owned_files::is_as_written(&place, known.get(*name)) {
-            atomic_write::remove(&place)?;
-        } else {
-            aside.push(atomic_write::set_aside(&place)?);
-        }
-    }
-    Ok(aside)
+/// Returns the listed files whose names begin in one of these ways, but for the new ones.
+fn outdated_names(listed: &Hashes, files: &[(&str, &[u8])], beginnings: &[&str]) -> Vec<String> {
+    // Anybody may have edited the list, so a name must stay in the folder that its beginning names.
+    let is_earlier = |name: &&String| {
+        beginnings.iter().filter_map(|beginning| name.strip_prefix(beginning)).any(|rest| !rest.contains(['/', '\\']))
+    };
+    listed.keys().filter(is_earlier).filter(|name| files.iter().all(|(new, _)| new != name)).cloned().collect()
+}
+
+/// Returns the text of [`WRITTEN`] for a new folder with these files.
+pub fn written_list(files: &[(&str, Vec<u8>)]) -> String {
+    owned_files::checksum_list(&files.iter().map(|(name, bytes)| ((*name).to_owned(), identity::sha256(bytes))).collect())
 }
 
 /// The hashes of what we wrote into a folder without a manifest; where nobody says, nothing there is ours.

@@ -1,9 +1,10 @@
 //! Starts from a voting record: one in the opened folder, or exports that the page sends.
 
 use crate::cli::records::fit::CAVEAT;
+use crate::cli::result_folders::report_set_aside;
 use crate::cli::workbench::folder;
 use crate::cli::workbench::rejection::Rejection;
-use crate::folder::{leave, write_new};
+use crate::folder::{Existing, WRITTEN, Writer, written_list};
 use crate::records::{Fit, FitOptions, Record, fit, import_contents};
 use crate::scenario::Problems;
 use base64::prelude::{BASE64_STANDARD, Engine};
@@ -38,7 +39,7 @@ pub fn from_folder(name: &str, threads: usize) -> Result<Started, Rejection> {
     }
     let ((record, _), stem) = (Record::open(Path::new(name)).map_err(with_place)?, free_stem(name, false));
     let fitted = fit_as(&record, &stem, threads)?;
-    Ok((save(&fitted, &stem)?, notice(&fitted, "")))
+    Ok((save(&fitted, &stem, Vec::new())?, notice(&fitted, "")))
 }
 
 /// Imports exports into a new record, and fits it. Nothing is written unless both succeed.
@@ -48,14 +49,13 @@ pub fn from_uploads(uploads: Vec<Upload>, threads: usize) -> Result<Started, Rej
         uploads.into_iter().map(decode).collect::<Result<_, _>>().map_err(|_| Rejection::invalid("A file is not in Base64."))?;
     let (imported, stem) = (import_contents(files).map_err(with_place)?, free_stem("our-record", true));
     let fitted = fit_as(&imported.record, &stem, threads)?;
-    leave(Path::new(&stem), &imported.files(), false)?;
     let summary = &imported.summary;
     let dropped = match summary.ballots_read - summary.ballots {
         0 => String::new(),
         n => format!(" Ballots dropped: {n}; see {stem}/problems.csv."),
     };
     let rule = if summary.is_rule_assumed { " The voting rule is assumed: check it." } else { "" };
-    Ok((save(&fitted, &stem)?, notice(&fitted, &(dropped + rule))))
+    Ok((save(&fitted, &stem, imported.files())?, notice(&fitted, &(dropped + rule))))
 }
 
 /// Names the file and row of the first problem, which the page cannot show otherwise.
@@ -77,9 +77,24 @@ fn fit_as(record: &Record, stem: &str, threads: usize) -> Result<Fit, Rejection>
     fit(record, &format!("{stem}_voters.csv"), &FitOptions { seed: 1, threads, ..FitOptions::default() }).map_err(with_place)
 }
 
-fn save(fitted: &Fit, stem: &str) -> Result<PathBuf, Rejection> {
-    write_new(Path::new(&format!("{stem}_voters.csv")), &fitted.voter_table)?;
-    Ok(folder::create(stem, &fitted.scenario)?)
+/// Writes the scenario, its table and the files of a new record, all or none.
+fn save(fitted: &Fit, stem: &str, mut record: Vec<(&str, Vec<u8>)>) -> Result<PathBuf, Rejection> {
+    let mut writer = Writer::lock(Path::new(""))?;
+    if free_stem(stem, !record.is_empty()) != stem {
+        return Err(Rejection::invalid(format!("Another command has just written {stem}.toml or its tables. Try again.")));
+    }
+    let scenario = PathBuf::from(format!("{stem}.toml"));
+    writer.put(&scenario, fitted.scenario.as_bytes(), Existing::SetAside)?;
+    writer.put(format!("{stem}_voters.csv"), &fitted.voter_table, Existing::SetAside)?;
+    record.retain(|(_, bytes)| !bytes.is_empty());
+    if !record.is_empty() {
+        record.push((WRITTEN, written_list(&record).into_bytes()));
+    }
+    for (name, bytes) in &record {
+        writer.put(Path::new(stem).join(name), bytes, Existing::SetAside)?;
+    }
+    report_set_aside(&writer.commit()?);
+    Ok(scenario)
 }
 
 fn notice(fitted: &Fit, of_import: &str) -> String {

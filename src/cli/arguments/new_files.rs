@@ -1,0 +1,48 @@
+//! Files that a command may replace only with `--force`.
+
+use crate::cli::result_folders::report_set_aside;
+use crate::error::Error;
+use crate::folder::{Existing, Writer, refuse_old};
+use std::path::{Path, PathBuf};
+
+/// Names in one folder. They are checked before the work, and again under the lock, since another command may have been faster.
+pub struct NewFiles {
+    folder: PathBuf,
+    names: Vec<PathBuf>,
+    force: bool,
+    hint: &'static str,
+}
+
+impl NewFiles {
+    /// Takes back an interrupted write in the folder, and checks the names.
+    ///
+    /// # Errors
+    /// When one of the files is there, without `force`; `hint` says what to do then.
+    pub fn claim(folder: &Path, names: &[impl AsRef<Path>], force: bool, hint: &'static str) -> Result<NewFiles, Error> {
+        report_set_aside(&Writer::repair(folder)?);
+        let names = names.iter().map(|name| name.as_ref().to_owned()).collect();
+        let files = NewFiles { folder: folder.to_owned(), names, force, hint };
+        files.check()?;
+        Ok(files)
+    }
+
+    /// # Errors
+    /// As [`NewFiles::claim`].
+    pub fn check(&self) -> Result<(), Error> {
+        self.names.iter().try_for_each(|name| refuse_old(&self.folder.join(name), self.force, self.hint))
+    }
+
+    /// Writes all files, in the order of their names, or none. The folder is made.
+    ///
+    /// # Errors
+    /// As [`NewFiles::claim`], and when the disk refuses.
+    pub fn write(&self, contents: &[&[u8]]) -> Result<(), Error> {
+        let mut writer = Writer::create(&self.folder)?;
+        self.check()?;
+        for (name, bytes) in self.names.iter().zip(contents) {
+            writer.put(name, bytes, Existing::Remove)?;
+        }
+        report_set_aside(&writer.commit()?);
+        Ok(())
+    }
+}
