@@ -27,12 +27,14 @@ export async function openWorkbench(browser, text = PARTNERSHIP, look = {}) {
   const file = join(folder, 'partnership.toml')
   mkdirSync(folder)
   if (text !== null) writeFileSync(file, text)
-  const server = spawn(program, ['serve', text === null ? folder : file, '--no-open'], { env, stdio: ['ignore', 'pipe', 'ignore'] })
+  const server = spawn(program, ['serve', text === null ? folder : file, '--no-open'], { env, stdio: ['ignore', 'pipe', 'pipe'] })
   const [link] = await once(createInterface(server.stdout), 'line')
-  const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, ...look })
+  const messages = createInterface(server.stderr)[Symbol.asyncIterator]()
+  const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, ...look })
+  const page = await context.newPage()
   const faults = []
   // The limit only ends a test that hangs.
-  page.setDefaultTimeout(Number(process.env.FOLKMOOT_WAIT_MS ?? 180_000))
+  context.setDefaultTimeout(Number(process.env.FOLKMOOT_WAIT_MS ?? 180_000))
   page.on('pageerror', (error) => faults.push(error.stack))
   page.on('console', (message) => message.type() === 'error' && !message.text().includes('status of 400') && faults.push(message.text()))
   page.on('request', (request) => new URL(request.url()).origin === new URL(link).origin || faults.push(`asks for ${request.url()}`))
@@ -50,6 +52,15 @@ export async function openWorkbench(browser, text = PARTNERSHIP, look = {}) {
       await control(path).locator('input[type=text]').fill(value)
       await page.keyboard.press('Enter')
     },
+    /** Opens the link that the terminal offers for a further tab. */
+    async openTab() {
+      let next
+      while (!next) next = (await messages.next()).value.match(/further tab: (\S+)/)?.[1]
+      const tab = await context.newPage()
+      tab.on('pageerror', (error) => faults.push(error.stack))
+      await tab.goto(next)
+      return tab
+    },
     /** Returns what axe-core objects to. */
     async violations() {
       await page.evaluate(axe)
@@ -59,7 +70,7 @@ export async function openWorkbench(browser, text = PARTNERSHIP, look = {}) {
     /** Returns the process ids of the jobs. */
     jobs: () => execFileSync('sh', ['-c', `grep -ls "^PPid:.${server.pid}$" /proc/[0-9]*/status || true`], { encoding: 'utf8' }).match(/\d+/g) ?? [],
     async close() {
-      await page.close()
+      await context.close()
       if (server.exitCode === null && server.signalCode === null && server.kill()) await once(server, 'exit')
       rmSync(parent, { recursive: true, force: true })
     },

@@ -117,6 +117,47 @@ task('save: one changed line, and a question if the file has changed', PARTNERSH
   assert.equal(readFileSync(bench.file, 'utf8'), theirs.replace('"7 days"   ', '"10 days"   '))
 })
 
+task('tabs: seven show the same draft, and each can save', PARTNERSHIP, async (bench, page) => {
+  const tabs = [page]
+  while (tabs.length < 7) tabs.push(await bench.openTab())
+  const saveIn = async (tab, days) => {
+    await bench.type(WINDOW, days)
+    for (const other of tabs) await other.locator('header').getByText('unsaved').waitFor()
+    await tab.getByRole('button', { name: 'Save', exact: true }).click()
+    await tab.getByRole('button', { name: 'Save the file' }).click()
+    for (const other of tabs) await other.locator('header').getByText('unsaved').waitFor({ state: 'detached' })
+    assert.match(readFileSync(bench.file, 'utf8'), new RegExp(`window +=  ?"${days}"`))
+  }
+  await saveIn(tabs[6], '7 days')
+  // The newest tab held the stream of events.
+  await tabs.pop().close()
+  await saveIn(tabs[0], '9 days')
+  await tabs[2].evaluate(() => dispatchEvent(new Event('focus')))
+  await saveIn(tabs[3], '8 days')
+  bench.server.kill()
+  for (const tab of tabs) await tab.getByText('The workbench has been stopped').waitFor()
+  bench.faults.splice(0, Infinity, ...bench.faults.filter((fault) => !fault.includes('net::ERR_')))
+})
+
+task('waiting: the page says that an answer is late, and gives up', PARTNERSHIP, async (bench, page) => {
+  await bench.type(WINDOW, '7 days')
+  await page.locator('header').getByText('unsaved').waitFor()
+  // The test, not the clock, ends the time limit of the unanswered request.
+  await page.evaluate(() => {
+    const [limit, timeout] = [new AbortController(), AbortSignal.timeout]
+    AbortSignal.timeout = () => ((AbortSignal.timeout = timeout), limit.signal)
+    globalThis.expire = () => limit.abort(new DOMException('', 'TimeoutError'))
+  })
+  await page.route('**/api/save', () => {}, { times: 1 })
+  await bench.click('Save')
+  await page.getByText('Waiting for the workbench').waitFor()
+  await page.evaluate(() => globalThis.expire())
+  await page.getByText('did not answer in time').waitFor()
+  await bench.click('Save')
+  await bench.click('Save the file')
+  await page.getByText('Saved.').waitFor()
+})
+
 task('mistakes: each is shown at its place and can be undone', PARTNERSHIP, async (bench, page) => {
   const seats = WINDOW.replace('window', 'objections.seats')
   for (const [path, value, kind, message] of [[WINDOW, '1', 'warning', /too few/], [seats, '9', 'warning', /never block/], [WINDOW, 'soon', 'error', /soon/]]) {

@@ -12,8 +12,11 @@ pub struct Board(watch::Sender<Messages>);
 
 impl Board {
     pub fn publish(&self, topic: &'static str, data: &Value) {
-        let line = format!("{{\"topic\":{},\"data\":{data}}}\n", json!(topic));
-        self.0.send_modify(|messages| drop(messages.insert(topic, (latest(messages) + 1, line))));
+        let fields = format!("\"topic\":{},\"data\":{data}", json!(topic));
+        self.0.send_modify(|messages| {
+            let number = latest(messages) + 1;
+            messages.insert(topic, (number, format!("{{{fields},\"number\":{number}}}\n")));
+        });
     }
 
     pub fn subscribe(&self) -> Reader {

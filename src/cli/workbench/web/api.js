@@ -3,13 +3,17 @@
 /** The server has refused a request, and the message says why. */
 export class Refusal extends Error {}
 
+/** Requests that may fit a record or run a simulation. */
+const SLOW = ['open', 'import', 'export', 'story']
+
 /**
  * @param {string} path
  * @param {object} [body] Makes it a POST.
+ * @param {AbortSignal} [signal] Ends the request; without one, a time limit does.
  */
-async function request(path, body) {
+async function request(path, body, signal = AbortSignal.timeout(SLOW.includes(path) ? 900_000 : 60_000)) {
   const headers = { authorization: `Bearer ${sessionStorage.getItem('token')}`, 'content-type': 'application/json' }
-  const response = await fetch(`/api/${path}`, { method: body ? 'POST' : 'GET', headers, body: JSON.stringify(body) })
+  const response = await fetch(`/api/${path}`, { method: body ? 'POST' : 'GET', headers, body: JSON.stringify(body), signal })
   if (!response.ok) throw new Refusal((await response.json()).error)
   return response
 }
@@ -29,17 +33,77 @@ export async function logIn() {
   if (code) sessionStorage.setItem('token', (await call('session', { code })).token)
 }
 
+/** @typedef {{ topic: string, data: unknown, number: number }} Message */
+
 /**
- * Passes on the server's messages until the connection ends.
+ * Passes on the server's messages until the server ends.
+ *
+ * A browser opens at most six connections to one server, so only one tab holds the stream, and relays it to the others. A tab takes
+ * the stream over when it opens or gets the focus, since one in the background may be slowed down.
  * @param {(topic: string, data: unknown) => void} receive
  */
 export async function listen(receive) {
-  const reader = (await request('events')).body?.pipeThrough(new TextDecoderStream()).getReader()
-  let rest = ''
-  for (let chunk = await reader?.read(); chunk && !chunk.done; chunk = await reader?.read()) {
-    const lines = (rest + chunk.value).split('\n')
-    rest = lines.pop() ?? ''
-    for (const { topic, data } of lines.map((line) => JSON.parse(line))) receive(topic, data)
+  // Only tabs that have logged in to this server know the name.
+  const channel = new BroadcastChannel(`events ${sessionStorage.getItem('token')}`)
+  /** The number of the latest message on each topic: a new stream repeats them. @type {Map<string, number>} */
+  const latest = new Map()
+  const accept = (/** @type {Message} */ { topic, data, number }) => {
+    if (number <= (latest.get(topic) ?? 0)) return
+    latest.set(topic, number)
+    receive(topic, data)
+  }
+  channel.onmessage = (event) => accept(event.data)
+  const relay = (/** @type {Message} */ message) => {
+    channel.postMessage(message)
+    accept(message)
+  }
+  try {
+    let outcome = await takeTurn(true, relay)
+    while (outcome !== 'ended') outcome = await takeTurn(outcome === 'focused', relay)
+  } finally {
+    channel.close()
+  }
+}
+
+/**
+ * Takes the stream at once or waits for it, and reads it until it ends or another tab takes it. The focus ends the waiting.
+ * @param {boolean} steals
+ * @param {(message: Message) => void} relay
+ * @returns {Promise<'ended' | 'lost' | 'focused'>}
+ */
+async function takeTurn(steals, relay) {
+  const [waiting, turn] = [new AbortController(), new AbortController()]
+  let isHeld = false
+  addEventListener('focus', () => isHeld || steals || waiting.abort(), { signal: turn.signal })
+  try {
+    await navigator.locks.request('events', steals ? { steal: true } : { signal: waiting.signal }, () => {
+      isHeld = true
+      return readStream(relay, turn.signal)
+    })
+    return 'ended'
+  } catch (error) {
+    if (!(error instanceof DOMException && error.name === 'AbortError')) throw error
+    return waiting.signal.aborted ? 'focused' : 'lost'
+  } finally {
+    turn.abort()
+  }
+}
+
+/**
+ * @param {(message: Message) => void} receive
+ * @param {AbortSignal} signal
+ */
+async function readStream(receive, signal) {
+  try {
+    const reader = (await request('events', undefined, signal)).body?.pipeThrough(new TextDecoderStream()).getReader()
+    let rest = ''
+    for (let chunk = await reader?.read(); chunk && !chunk.done; chunk = await reader?.read()) {
+      const lines = (rest + chunk.value).split('\n')
+      rest = lines.pop() ?? ''
+      for (const line of lines) receive(JSON.parse(line))
+    }
+  } catch (error) {
+    if (!signal.aborted) throw error
   }
 }
 

@@ -5,7 +5,7 @@
 import { download } from './api.js'
 import { SIDES, button, h, mark } from './dom.js'
 import { openKind } from './route.js'
-import { attempt, change, send, state } from './store.js'
+import { attempt, change, send, state, waitingText } from './store.js'
 import { JOB_NAMES, cancel, isCurrentJob, save } from './toolbar.js'
 
 /** Closing, unlike removing, gives the focus back to where it was. */
@@ -23,7 +23,7 @@ export function dialogView(dialog, editor) {
   return h('dialog', { key: dialog.kind, class: dialog.kind, 'aria-label': title, mounted, onclose: () => change({ dialog: null }) },
     h('h2', {}, title),
     h('div.body', { tabindex: 0, role: 'group', 'aria-label': title }, body),
-    h('div.actions', {}, h('span', { role: 'status' }, state.notice), h('span.spacer'), button('Close', close), actions))
+    h('div.actions', {}, h('span', { role: 'status' }, waitingText() || state.notice), h('span.spacer'), button('Close', close), actions))
 }
 
 /** @typedef {[title: string, body: Child, actions?: Child]} Content */

@@ -8,7 +8,7 @@ import { editorView } from './editor.js'
 import { KEYS, presentView } from './present.js'
 import { resultsView } from './results.js'
 import { showStart, startView } from './start.js'
-import { change, fileState, onChange, send, state } from './store.js'
+import { change, fileState, onChange, send, state, waitingText } from './store.js'
 import { conflictView, footerView, headerView, logo } from './toolbar.js'
 
 function page() {
@@ -29,6 +29,7 @@ onChange(() => {
   update(document.body, [
     h('div.page', {}, page()),
     h('aside', { 'aria-live': 'polite', 'aria-label': 'Messages' },
+      waitingText() && !notice && !dialog && h('p.notice', {}, waitingText()),
       notice && !dialog && h('p.notice', {}, notice, link('Dismiss', () => change({ notice: '' })))),
     dialog && editor && !state.disconnected && dialogView(dialog, editor),
   ])

@@ -25,6 +25,8 @@ export const state = {
   dialog: null,
   /** A message for the user. */
   notice: '',
+  /** Whether the request at the head of the queue is taking long. */
+  isWaiting: false,
   /** Why the page has no server, if it has none. */
   disconnected: '',
   isAtStart: false,
@@ -66,6 +68,9 @@ export function change(changes = {}) {
 const queue = []
 let awaitedRevision = 0
 
+/** After this time without an answer, the page says that it is waiting. */
+const PATIENCE_MS = 2000
+
 /** Whether the editor on screen includes every edit that the user has made. */
 function isSettled() {
   return !queue.some(({ path }) => path !== 'select') && (state.topics.editor?.revision ?? 0) >= awaitedRevision
@@ -89,7 +94,9 @@ export async function attempt(work) {
   try {
     return await work
   } catch (error) {
-    change({ notice: error instanceof Refusal ? error.message : 'The workbench did not answer.' })
+    const isLate = error instanceof DOMException && error.name === 'TimeoutError'
+    const silence = isLate ? 'The workbench did not answer in time. It keeps the draft while it runs: try again.' : 'The workbench did not answer.'
+    change({ notice: error instanceof Refusal ? error.message : silence })
     return undefined
   }
 }
@@ -111,10 +118,12 @@ export function send(path, body, key) {
 
 async function drain() {
   while (queue.length > 0) {
+    const timer = setTimeout(() => change({ isWaiting: true }), PATIENCE_MS)
     const answer = await attempt(call(queue[0].path, queue[0].body))
+    clearTimeout(timer)
     awaitedRevision = answer?.revision ?? awaitedRevision
     queue.shift()?.done(answer)
-    change()
+    change({ isWaiting: false })
   }
 }
 
@@ -125,6 +134,11 @@ async function drain() {
 export function setValue(path, value) {
   state.typed.set(path, value)
   send('edit', { op: 'set', path, value }, path)
+}
+
+/** Returns what to tell the user while a request is taking long. The start page says so itself when it fits a record. */
+export function waitingText() {
+  return state.isWaiting && !state.isFitting ? 'Waiting for the workbench\u2026' : ''
 }
 
 /** Returns the draft's errors, or its warnings; those that need pilot runs arrive a little later. */
