@@ -1,8 +1,10 @@
 //! Fits the first two thirds of a record, forecasts the rest with the engine, and scores that beside resampling the past.
 
-use crate::count::{Tally, Terms};
-use crate::fit::forecast::{Forecast, chances, measures};
+use crate::count::Tally;
+use crate::fit::drift::{Drift, fit_drift};
+use crate::fit::forecast::{Forecast, PROPOSALS_PER_RUN, chances, measures};
 use crate::fit::history::{Observed, observe};
+use crate::fit::outlook::Prospect;
 use crate::fit::{Estimates, FitOptions, MIN_RELIABLE_DECISIONS, Model, ensure_enough, with_model};
 use crate::record::{LeftOut, Record};
 use crate::scores::brier;
@@ -21,8 +23,8 @@ const BLOCK: usize = 10;
 /// An outcome hardly varies if it, or its opposite, is rarer than this among the held-out decisions.
 const MIN_OUTCOME_SHARE: f64 = 0.05;
 
-/// A threshold that few decisions have still gets this share of a forecast's draws.
-const MIN_DRAWS_SHARE: f64 = 0.25;
+/// Decisions that share a forecast share its sampling error, so it gets the usual draws for each block of them, within these multiples.
+const DRAWS_MULTIPLES: [f64; 2] = [0.25, 4.0];
 
 const SCORES: [&str; 4] = ["ballots", "weight", "quorum_met", "passed"];
 
@@ -39,6 +41,8 @@ pub struct Backtest {
     pub scores: Vec<Score>,
     /// How often the 80 % intervals held.
     pub coverage: Vec<Coverage>,
+    /// What the forecasts add to the fitted scenario, from the earlier decisions alone.
+    pub drift: Drift,
 }
 
 /// A mean score over the held-out decisions; lower is better.
@@ -47,7 +51,7 @@ pub struct Score {
     /// `ballots` and `weight` are continuous ranked probability scores, of the logarithm of one more than the number of ballots and of
     /// the weight cast over its fitted mean. `quorum_met` and `passed` are Brier scores.
     pub name: &'static str,
-    /// The score of the fitted scenario.
+    /// The score of the fitted scenario, with the drift.
     pub model: f64,
     /// That of resampling all fitted decisions.
     pub resampling: Comparison,
@@ -71,7 +75,7 @@ pub struct Comparison {
 pub struct Coverage {
     /// `ballots` or `weight`.
     pub name: &'static str,
-    /// Of the fitted scenario.
+    /// Of the fitted scenario, with the drift.
     pub model: f64,
     /// Of resampling all fitted decisions.
     pub resampling: f64,
@@ -91,9 +95,13 @@ pub fn backtest(record: &Record, options: &FitOptions) -> Result<Backtest, Probl
     ensure_enough(record, history.len(), MIN_RELIABLE_DECISIONS, left_out)?;
     let (fitted, later) = history.split_at(history.len() * 2 / 3);
     let past = Vec::from_iter(fitted.iter().map(|observed| observed.tally));
-    let mean_weight = past.iter().map(|tally| measures(tally)[1]).sum::<f64>() / past.len() as f64;
-    let (estimates, model) =
-        with_model(record, fitted, options, |model| (model.estimates.clone(), mark_model(model, later, mean_weight)))?;
+    let cast = Vec::from_iter(past.iter().map(|tally| measures(tally)[1]));
+    let mean_weight = cast.iter().sum::<f64>() / cast.len() as f64;
+    // A register has no date, so its names and weights may be those of the later decisions.
+    let (estimates, drift, model) = with_model(record, fitted, &[], options, |model| {
+        let drift = fit_drift(&cast, &model.cast);
+        (model.estimates.clone(), drift, mark_model(model, &drift, later, mean_weight))
+    })?;
     let [resampling, last_20] = [&past[..], &past[past.len() - RECENT..]].map(|tallies| {
         let forecast = Forecast::new(tallies);
         Vec::from_iter(later.iter().map(|observed| mark(&forecast, tallies, observed, mean_weight)))
@@ -110,7 +118,7 @@ pub fn backtest(record: &Record, options: &FitOptions) -> Result<Backtest, Probl
         let [model, resampling, last_20] = [&model, &resampling, &last_20].map(|marks| mean(marks, SCORES.len() + at));
         Coverage { name: SCORES[at], model, resampling, last_20 }
     });
-    Ok(Backtest { estimates, held_out: later.len(), left_out, scores: scores.collect(), coverage: coverage.into() })
+    Ok(Backtest { estimates, held_out: later.len(), left_out, scores: scores.collect(), coverage: coverage.into(), drift })
 }
 
 /// Returns whether a decision met its quorum, and whether it passed.
@@ -126,27 +134,29 @@ fn mark(forecast: &Forecast, tallies: &[Tally], observed: &Observed, mean_weight
     [ballots, weight / mean_weight, met, passed, covered[0], covered[1]]
 }
 
-/// Simulates each later decision under its own quorum; those with the same share their simulations.
-fn mark_model(model: &Model, later: &[Observed], mean_weight: f64) -> Vec<Marks> {
-    let mut votes = Vec::new();
-    let mut groups: Vec<(Terms, Vec<usize>)> = Vec::new();
+/// Simulates each later decision under its own quorum and spread; those with the same share their simulations.
+fn mark_model(model: &Model, drift: &Drift, later: &[Observed], mean_weight: f64) -> Vec<Marks> {
+    let spread_at = |ahead: usize| drift.spread_at(ahead, model.estimates.decisions);
+    let mut keys = Vec::new();
+    let mut groups: Vec<Vec<usize>> = Vec::new();
     for (at, observed) in later.iter().enumerate() {
-        let vote = model.vote(&observed.terms);
-        match votes.iter().position(|known| *known == vote) {
-            Some(group) => groups[group].1.push(at),
+        let key = (model.vote(&observed.terms), spread_at(at).to_bits());
+        match keys.iter().position(|known| *known == key) {
+            Some(group) => groups[group].push(at),
             None => {
-                votes.push(vote);
-                groups.push((observed.terms, vec![at]));
+                keys.push(key);
+                groups.push(vec![at]);
             }
         }
     }
-    let draws =
-        |members: &[usize]| (model.draws as f64 * (members.len() as f64 / BLOCK as f64).clamp(MIN_DRAWS_SHARE, 1.0)) as usize;
-    let requests = Vec::from_iter(groups.iter().map(|(terms, members)| (*terms, draws(members).max(1))));
     let mut marks = vec![Marks::default(); later.len()];
-    for ((_, members), draws) in groups.iter().zip(model.forecaster.simulate(&model.behaviour, &requests)) {
-        let forecast = Forecast::new(&draws.tallies);
-        members.iter().for_each(|at| marks[*at] = mark(&forecast, &draws.tallies, &later[*at], mean_weight));
+    for (number, group) in groups.iter().enumerate() {
+        let multiple = (group.len() as f64 / BLOCK as f64).clamp(DRAWS_MULTIPLES[0], DRAWS_MULTIPLES[1]);
+        let draws = ((model.draws as f64 * multiple) as usize).max(PROPOSALS_PER_RUN);
+        let prospect = Prospect { terms: later[group[0]].terms, spread: spread_at(group[0]), draws };
+        let outlook = model.outlook(&prospect, drift.level, number);
+        let forecast = Forecast::new(&outlook.smooth);
+        group.iter().for_each(|at| marks[*at] = mark(&forecast, &outlook.decided, &later[*at], mean_weight));
     }
     marks
 }

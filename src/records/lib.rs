@@ -27,7 +27,7 @@ mod table;
 
 pub use amount::Amount;
 pub use backtest::{Backtest, Comparison, Coverage, Score, backtest};
-pub use fit::{Estimates, Fit, FitOptions, Support, fit};
+pub use fit::{Drift, Estimates, Fit, FitOptions, Support, fit};
 pub use import::{DifferingResult, ImportSummary, Imported, import, import_contents};
 pub use record::{Discrepancy, LeftOut, Outcome, Record};
 pub use recount::{Cause, Counted, Decision, DecisiveVoter, Poll, Recount, Reproduction, recount};

@@ -3,7 +3,7 @@
 use super::{RecordArgs, SimulationArgs, estimates_line, left_out_line, paragraph};
 use crate::cli::number_format::{aligned_table, header_row};
 use crate::cli::{Failure, Output};
-use crate::records::{Backtest, Comparison, Score, backtest};
+use crate::records::{Backtest, Comparison, Drift, Score, backtest};
 use crate::story::words::list;
 use folkmoot_base::format::{fixed, whole_percent};
 use std::process::ExitCode;
@@ -17,7 +17,9 @@ Examples:
 It fits the first two thirds of the decisions, forecasts the rest with the engine, and scores that
 beside two baselines: resampling all fitted decisions, and resampling the last 20. It needs at least
 60 decisions. Ballots and weight are scored by the continuous ranked probability score (CRPS), the
-two outcomes by the Brier score. Lower is better, so a ratio above 1 means that the baseline wins.";
+two outcomes by the Brier score. Lower is better, so a ratio above 1 means that the baseline wins.
+The forecasts let the weight cast drift as far as it did within the fitted decisions. The scenario
+that `fit` writes does not drift.";
 
 /// Score a fit's forecasts of later votes against resampling the past
 #[derive(clap::Args)]
@@ -64,8 +66,13 @@ fn text(report: &Backtest) -> String {
     let no_ratio = if report.scores.iter().any(|score| score.resampling.ratio.is_none()) { no_ratio } else { "" };
     let verdicts = verdict(report, "Resampling the past", |score| score.resampling)
         + &verdict(report, "Resampling the last 20", |score| score.last_20);
-    let head = basis + &left_out_line(&report.left_out) + &estimates_line(&report.estimates);
+    let head = basis + &left_out_line(&report.left_out) + &estimates_line(&report.estimates) + &drift_line(&report.drift);
     format!("{head}\n{scores}{no_ratio}\n{coverage}\n{}", paragraph(&verdicts, ""))
+}
+
+fn drift_line(Drift { level, spread: [first, .., last] }: &Drift) -> String {
+    let spread = if first < last { format!("{first}, rising to {last}") } else { first.to_string() };
+    paragraph(&format!("Drift of the weight cast: level {}, spread {spread}.", fixed(*level, 2)), "")
 }
 
 /// Says on which scores a baseline beats the model, and on which it loses.

@@ -19,8 +19,9 @@ Examples:
   folkmoot run ours.toml
 
 Fitted are each voter's turnout and weight, support, salience and rally, and the rate and length of
-votes. The rule is the record's rule.toml. Each value in the scenario is marked fitted or assumed.
-`folkmoot backtest` shows how well such a fit forecasts.";
+votes. Members who never voted come from the register, `members` or the electorate. The rule is the
+record's rule.toml. Each value in the scenario is marked fitted or assumed. `folkmoot backtest`
+shows how well such a fit forecasts.";
 
 /// What a fit cannot show.
 pub const CAVEAT: &str = "Ballots show support, not merit: whatever the scenario reports about harm, theft or good proposals \
@@ -67,8 +68,13 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
 }
 
 fn text(fitted: &Fit) -> String {
-    let basis =
-        format!("Fitted to {} decisions of {}.", fitted.estimates.decisions, count(fitted.estimates.voters, "voter", "voters"));
+    let voters = count(fitted.estimates.voters, "voter", "voters");
+    let among = if fitted.members > fitted.estimates.voters {
+        format!(", among {}", count(fitted.members, "member", "members"))
+    } else {
+        String::new()
+    };
+    let basis = format!("Fitted to {} decisions of {voters}{among}.", fitted.estimates.decisions);
     let small =
         if fitted.is_small { " With fewer than 60 decisions the estimates are rough, and cannot be backtested." } else { "" };
     let rows = ["  meet the quorum", "  pass"].into_iter().enumerate().skip(usize::from(fitted.estimates.rally.is_none()));

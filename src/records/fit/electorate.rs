@@ -1,6 +1,6 @@
 //! The fitted members, and the rule in force restated as a vote among them.
 
-use super::history::Voter;
+use super::members::{Member, Members};
 use crate::amount::Amount;
 use crate::count::Terms;
 use crate::rule::{Counts, Weights, with_amount, with_margin};
@@ -17,29 +17,38 @@ const MAX_TOKENS: f64 = 1e12;
 const SHARE_PARTS: u64 = 1_000_000;
 
 pub struct Electorate<'r> {
-    pub voters: Vec<Voter<'r>>,
-    /// The weight of those who never voted, as far as the record shows it.
-    pub silent_weight: f64,
-    /// Recorded votes in one token of the scenario: a power of ten, usually 1.
+    pub members: Members<'r>,
+    /// Recorded votes in one vote of the scenario: a power of ten, usually 1.
     pub unit: f64,
+    /// Where each ballot is one vote but the register has other weights, those are the tokens: so many of them make one.
+    pub holding_unit: Option<f64>,
+}
+
+/// Returns the power of ten in which the engine can count this total.
+fn unit_for(total: f64) -> f64 {
+    let mut unit = 1.0;
+    while total / unit >= MAX_TOKENS {
+        unit *= 10.0;
+    }
+    while total > 0.0 && total / unit < 1.0 {
+        unit /= 10.0;
+    }
+    unit
 }
 
 impl<'r> Electorate<'r> {
-    pub fn new(voters: Vec<Voter<'r>>, stated: Option<Amount>) -> Electorate<'r> {
-        let active: f64 = voters.iter().map(|voter| voter.weight).sum();
-        let silent_weight = stated.map_or(0.0, |stated| (stated.votes() - active).max(0.0));
-        let (total, mut unit) = (active + silent_weight, 1.0);
-        while total / unit >= MAX_TOKENS {
-            unit *= 10.0;
-        }
-        while total > 0.0 && total / unit < 1.0 {
-            unit /= 10.0;
-        }
-        Electorate { voters, silent_weight, unit }
+    pub fn new(members: Members<'r>) -> Electorate<'r> {
+        let holdings = || members.voters.iter().chain(&members.non_voters).filter_map(|member| member.holding);
+        let are_all_named = members.unnamed.count == 0;
+        let keeps_holdings = members.counts_heads && are_all_named && holdings().any(|held| (held - 1.0).abs() > 1e-9);
+        let holding_unit = keeps_holdings.then(|| unit_for(holdings().sum()));
+        Electorate { unit: unit_for(members.weight()), holding_unit, members }
     }
 
-    fn total(&self) -> f64 {
-        self.silent_weight + self.voters.iter().map(|voter| voter.weight).sum::<f64>()
+    /// Returns a member's tokens in the written scenario.
+    pub fn tokens_of(&self, member: &Member) -> Weight {
+        let held = |unit: f64| Amount::from_votes(member.holding.unwrap_or(0.0) / unit).to_weight();
+        self.holding_unit.map_or_else(|| self.tokens(member.weight), held)
     }
 
     /// Converts recorded votes into the scenario's weight.
@@ -47,9 +56,10 @@ impl<'r> Electorate<'r> {
         Amount::from_votes(votes / self.unit).to_weight()
     }
 
-    /// Returns the vote that asks as many votes of these members as the terms ask of the real electorate.
-    pub fn vote(&self, terms: &Terms, period: Ticks) -> Vote {
-        let (rule, total) = (terms.rule, self.total());
+    /// Returns the vote that asks as many votes of these members as the terms ask of the real electorate, if each of their
+    /// votes stands for `factor` real ones.
+    pub fn vote(&self, terms: &Terms, factor: f64) -> Vote {
+        let (rule, total) = (terms.rule, self.members.weight() * factor);
         let share_of_total = |votes: f64| {
             let parts = ((votes / total * SHARE_PARTS as f64).round() as u64).clamp(1, SHARE_PARTS);
             Ratio::new(parts, SHARE_PARTS).expect("the denominator is not zero")
@@ -57,7 +67,7 @@ impl<'r> Electorate<'r> {
         let real = terms.electorate[Weights::Adjusted as usize].map_or(total, Amount::votes);
         let rescaled =
             |share: Ratio| if (real / total - 1.0).abs() < 1e-9 { share } else { share_of_total(share.value() * real) };
-        let in_tokens = |weight: Weight| self.tokens(weight.votes());
+        let in_tokens = |weight: Weight| self.tokens(weight.votes() / factor);
         let mut quorum = with_amount(rule.required_quorum(), in_tokens);
         if let Some((counts, share)) = Counts::of(quorum).zip(quorum.share()) {
             quorum = counts.quorum(rescaled(share));
@@ -65,8 +75,8 @@ impl<'r> Electorate<'r> {
         let mut approval = rule.required_approval().map(rescaled);
         if let Some((own, amount)) = rule.threshold.zip(terms.threshold).filter(|(_, amount)| *amount > Amount::ZERO) {
             let threshold = match own.counts {
-                Counts::For => Quorum::ForWeight(self.tokens(amount.votes())),
-                Counts::Participation => Quorum::ParticipationWeight(self.tokens(amount.votes())),
+                Counts::For => Quorum::ForWeight(self.tokens(amount.votes() / factor)),
+                Counts::Participation => Quorum::ParticipationWeight(self.tokens(amount.votes() / factor)),
                 counts => counts.quorum(share_of_total(amount.votes())),
             };
             // A vote has one quorum. Of two, one that counts only ballots in favour becomes an approval; else the threshold stays.
@@ -74,8 +84,11 @@ impl<'r> Electorate<'r> {
             if other != Quorum::None && other.counted() != QuorumBase::Yes && own.counts == Counts::For {
                 (quorum, approval) = (other, larger(approval, Some(share_of_total(amount.votes()))));
             } else if other.counted() == QuorumBase::Yes {
-                let fixed =
-                    if let Quorum::ForWeight(votes) = other { Some(share_of_total(votes.votes() * self.unit)) } else { None };
+                let fixed = if let Quorum::ForWeight(votes) = other {
+                    Some(share_of_total(votes.votes() * self.unit * factor))
+                } else {
+                    None
+                };
                 approval = larger(approval, fixed.or(other.share()));
             }
         }
@@ -84,7 +97,7 @@ impl<'r> Electorate<'r> {
             Majority::AtLeastOfAll(share) => Majority::AtLeastOfAll(rescaled(share)),
             other => other,
         };
-        let plain = Vote::plain(Some(period), quorum, majority);
+        let plain = Vote::plain(Some(Ticks(1)), quorum, majority);
         Vote { body: "members".to_owned(), weight: Basis::Tokens, rounding: rule.rounding.unwrap_or_default(), approval, ..plain }
     }
 }

@@ -2,6 +2,7 @@
 
 use super::FitOptions;
 use super::electorate::Electorate;
+use super::members::{Member, Unnamed};
 use super::scenario::{Description, Kind, Value};
 use super::support::Support;
 use crate::amount::Amount;
@@ -9,7 +10,6 @@ use crate::count::{Tally, Terms};
 use folkmoot_base::rules::majority::Majority;
 use folkmoot_base::rules::quorum::Quorum;
 use folkmoot_base::rules::{Mechanism, Vote};
-use folkmoot_base::units::Ticks;
 use folkmoot_base::written::{NonNegative, Positive};
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::event::Event;
@@ -18,7 +18,7 @@ use rayon::prelude::*;
 
 /// Proposals that a run decides, on average. Voters read each proposal by itself, so only their attention per voting period matters:
 /// runs are shortened to votes of one day, of which several open daily.
-const PROPOSALS_PER_RUN: usize = 200;
+pub const PROPOSALS_PER_RUN: usize = 200;
 const PROPOSALS_PER_DAY: usize = 4;
 
 /// The turnout of the fitted scenario.
@@ -28,6 +28,16 @@ pub struct Behaviour {
     pub rally: f64,
     /// Proposals that each voter reads per voting period.
     pub attention: Vec<f64>,
+}
+
+/// Proposals to simulate.
+pub struct Request<'r> {
+    pub terms: Terms<'r>,
+    /// Each simulated vote counts for so many towards the quorum and the margin. The tallies are not multiplied.
+    pub factor: f64,
+    pub n_proposals: usize,
+    /// The random numbers depend on this alone, so behaviours are compared on the same ones.
+    pub stream: usize,
 }
 
 /// Simulated proposals.
@@ -44,15 +54,24 @@ pub struct Forecaster<'e> {
 }
 
 impl<'e> Forecaster<'e> {
-    pub fn new(electorate: &'e Electorate<'e>, support: Support, options: &FitOptions) -> Result<Forecaster<'e>, Problems> {
-        let member = |(voter, at): (&super::history::Voter, u32)| {
+    /// Unless the quorum `counts_seats`, one member stands for all who never vote.
+    pub fn new(
+        electorate: &'e Electorate<'e>,
+        support: Support,
+        counts_seats: bool,
+        options: &FitOptions,
+    ) -> Result<Forecaster<'e>, Problems> {
+        let members = &electorate.members;
+        let n_silent = members.count() - members.voters.len();
+        let count = if counts_seats { n_silent } else { n_silent.min(1) };
+        let member = |(voter, at): (&Member, u32)| {
             format!("{{ name = \"v{at}\", tokens = \"{:.6}\" }},", electorate.tokens(voter.weight).votes())
         };
         let description = Description {
             basis: String::new(),
             electorate,
-            voters: format!("members = [{}]", electorate.voters.iter().zip(0..).map(member).collect::<String>()),
-            n_silent: usize::from(electorate.silent_weight > 0.0),
+            voters: format!("members = [{}]", members.voters.iter().zip(0..).map(member).collect::<String>()),
+            unnamed: Unnamed { count, weight: members.silent_weight(), ..members.unnamed },
             support,
             salience: 0.0,
             rally: Value::Assumed(1.0),
@@ -68,24 +87,23 @@ impl<'e> Forecaster<'e> {
         Ok(Forecaster { electorate, scenario: Scenario { seed: options.seed, resolved: String::new(), ..scenario }, threads })
     }
 
-    /// Simulates about so many proposals under each of the terms. The random numbers depend on the position in the list alone, so
-    /// behaviours are compared on the same ones.
-    pub fn simulate(&self, behaviour: &Behaviour, requests: &[(Terms, usize)]) -> Vec<Draws> {
-        let simulate = |(position, (terms, n_proposals)): (usize, &(Terms, usize))| {
+    /// Simulates about as many proposals as each request asks for.
+    pub fn simulate(&self, behaviour: &Behaviour, requests: &[Request]) -> Vec<Draws> {
+        let simulate = |Request { terms, factor, n_proposals, stream }: &Request| {
             let mut scenario = self.scenario.clone();
-            scenario.kinds[0].route[0].mechanism = Mechanism::Vote(self.electorate.vote(terms, Ticks(1)));
+            scenario.kinds[0].route[0].mechanism = Mechanism::Vote(self.electorate.vote(terms, *factor));
             scenario.organisation.participation.salience = NonNegative(behaviour.salience);
             scenario.organisation.participation.rally = Positive(behaviour.rally);
             let members = scenario.groups[0].members.iter_mut();
             members.zip(&behaviour.attention).for_each(|(member, attention)| member.attention = Some(*attention));
             let replicates = (0..n_proposals.div_ceil(PROPOSALS_PER_RUN)).into_par_iter();
             let runs: Vec<_> =
-                replicates.map(|replicate| self.run(&scenario, ((position as u64) << 32) + replicate as u64)).collect();
-            let mut rallies = vec![0; self.electorate.voters.len()];
+                replicates.map(|replicate| self.run(&scenario, ((*stream as u64) << 32) + replicate as u64)).collect();
+            let mut rallies = vec![0; self.electorate.members.voters.len()];
             runs.iter().flat_map(|(_, rallied)| rallied).for_each(|voter| rallies[*voter] += 1);
             Draws { tallies: runs.into_iter().flat_map(|(tallies, _)| tallies).collect(), rallies }
         };
-        self.threads.install(|| requests.par_iter().enumerate().map(simulate).collect())
+        self.threads.install(|| requests.par_iter().map(simulate).collect())
     }
 
     /// Returns the tallies of one run, and the voter of each ballot that a rally brought.

@@ -1,4 +1,4 @@
-//! What a fit sees of a record: tallies, each voter's turnout and weight, and the rules that were applied.
+//! What a fit sees of a record: tallies, times, and the rules that were applied.
 
 use crate::amount::Amount;
 use crate::count::{Counter, Tally, Terms};
@@ -47,47 +47,23 @@ pub fn observe(record: &Record, with_incomplete: bool) -> Result<(Vec<Observed<'
     Ok((decided.into_iter().filter(|proposal| !proposal.is_poll).map(observe).collect::<Result<_, _>>()?, left_out))
 }
 
-pub struct Voter<'r> {
-    pub name: &'r str,
-    /// The share of the proposals with a ballot of theirs.
-    pub turnout: f64,
-    /// The mean weight of those ballots.
-    pub weight: f64,
-}
-
-/// Returns everybody who voted on these proposals, the largest weight first.
-pub fn voters<'r>(record: &'r Record, history: &[Observed]) -> Vec<Voter<'r>> {
-    let mut sums = vec![(0.0, 0.0); record.voters.len()];
-    for Observed { proposal, terms, .. } in history {
-        for ballot in proposal.ballots.iter().filter(|ballot| ballot.choice.answer().is_some()) {
-            let (n_ballots, weight) = &mut sums[ballot.voter as usize];
-            (*n_ballots, *weight) = (*n_ballots + 1.0, *weight + terms.adjust(ballot.votes()).votes());
-        }
-    }
-    let voted = record.voters.iter().zip(sums).filter(|(_, (n_ballots, _))| *n_ballots > 0.0);
-    let mut voters =
-        Vec::from_iter(voted.map(|(name, (n, weight))| Voter { name, turnout: n / history.len() as f64, weight: weight / n }));
-    voters.sort_by(|one, other| other.weight.total_cmp(&one.weight).then(one.name.cmp(other.name)));
-    voters
-}
-
 /// Proposals that the scenario treats as one kind of decision.
 pub struct Class<'r> {
     /// The record's kind, if it has a rule of its own.
     pub kind: Option<&'r str>,
-    /// The terms of its median proposal, in the median electorate.
+    /// The terms of its median proposal, in the fitted electorate.
     pub terms: Terms<'r>,
     /// Positions in the history.
     pub members: Vec<usize>,
 }
 
 /// Groups proposals by their rule and their threshold.
-pub fn classes<'r>(record: &'r Record, history: &[Observed<'r>]) -> Vec<Class<'r>> {
+pub fn classes<'r>(record: &'r Record, history: &[Observed<'r>], electorate: Option<Amount>) -> Vec<Class<'r>> {
     let mut by_kind: BTreeMap<Option<&str>, Vec<usize>> = BTreeMap::new();
     for (at, observed) in history.iter().enumerate() {
         by_kind.entry(record.rules.of_kind(&observed.proposal.kind).1).or_default().push(at);
     }
-    let (threshold, electorate) = (|at: &usize| history[*at].terms.threshold.unwrap_or_default(), median_electorate(history));
+    let threshold = |at: &usize| history[*at].terms.threshold.unwrap_or_default();
     let mut classes = Vec::new();
     for (kind, mut members) in by_kind {
         members.sort_by_key(threshold);
@@ -104,10 +80,10 @@ pub fn classes<'r>(record: &'r Record, history: &[Observed<'r>]) -> Vec<Class<'r
     classes
 }
 
-pub fn median_electorate(history: &[Observed]) -> Option<Amount> {
-    let mut known = Vec::from_iter(history.iter().filter_map(|observed| observed.terms.electorate[Weights::Adjusted as usize]));
-    known.sort_unstable();
-    known.get(known.len() / 2).copied()
+pub fn median<T: Copy + Ord>(values: impl Iterator<Item = T>) -> Option<T> {
+    let mut values = Vec::from_iter(values);
+    values.sort_unstable();
+    values.get(values.len() / 2).copied()
 }
 
 /// Returns the median days of a vote, rounded to at least one, if the record has times.

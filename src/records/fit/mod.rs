@@ -1,25 +1,30 @@
 //! Fits a scenario to a record: each voter's turnout and weight, support, salience and rally.
 
 mod attention;
+pub(crate) mod drift;
 mod electorate;
 pub(crate) mod forecast;
 pub(crate) mod history;
+mod members;
+pub(crate) mod outlook;
 mod scenario;
 mod search;
 mod support;
 
+pub use drift::Drift;
 pub use support::Support;
 
 use crate::invalid;
 use crate::record::{LeftOut, Record};
 use electorate::Electorate;
+use folkmoot_base::rules::quorum::Quorum;
 use folkmoot_base::text::snake_case;
-use folkmoot_base::units::Ticks;
 use folkmoot_model::scenario::Problems;
 use forecast::{Behaviour, Forecaster};
 use history::{Class, Observed};
+use members::{Members, Register};
 use scenario::{Description, Kind, Value};
-use search::Search;
+use search::{Candidate, Search};
 use serde::Serialize;
 
 /// The fewest decisions that are fitted.
@@ -77,6 +82,8 @@ pub struct Fit {
     pub recorded: [f64; 2],
     /// The shares of simulated proposals that do.
     pub simulated: [f64; 2],
+    /// The scenario's members with a vote, those who never voted included.
+    pub members: usize,
     /// The text of the scenario.
     #[serde(skip)]
     pub scenario: String,
@@ -88,9 +95,11 @@ pub struct Fit {
 /// A fit that is ready to forecast.
 pub(crate) struct Model<'m> {
     pub estimates: Estimates,
-    pub forecaster: &'m Forecaster<'m>,
-    pub behaviour: Behaviour,
     pub draws: usize,
+    /// The weight cast on simulated proposals.
+    pub cast: Vec<f64>,
+    forecaster: &'m Forecaster<'m>,
+    behaviour: Behaviour,
     electorate: &'m Electorate<'m>,
     classes: Vec<Class<'m>>,
     chances: [f64; 2],
@@ -99,31 +108,35 @@ pub(crate) struct Model<'m> {
 impl Model<'_> {
     /// Returns the vote that stands for these terms in the scenario.
     pub fn vote(&self, terms: &crate::count::Terms) -> folkmoot_base::rules::Vote {
-        self.electorate.vote(terms, Ticks(1))
+        self.electorate.vote(terms, 1.0)
     }
 }
 
-/// Fits these decisions, and nothing else of the record, and hands the model to `apply`.
+/// Fits these decisions and this register, and nothing else of the record, and hands the model to `apply`.
 pub(crate) fn with_model<T>(
     record: &Record,
     history: &[Observed],
+    register: &Register,
     options: &FitOptions,
     apply: impl FnOnce(&Model) -> T,
 ) -> Result<T, Problems> {
-    let electorate = Electorate::new(history::voters(record, history), history::median_electorate(history));
-    if electorate.voters.iter().all(|voter| voter.weight <= 0.0) {
+    let electorate = Electorate::new(Members::new(record, history, register));
+    let voters = &electorate.members.voters;
+    if voters.iter().all(|voter| voter.weight <= 0.0) {
         return Err(invalid(&record.name, "ballots with weight to fit", "none", "check the record's `ballots.csv`"));
     }
     let support = support::fit_support(history.iter().map(|observed| observed.tally.heads));
-    let (forecaster, classes) = (Forecaster::new(&electorate, support, options)?, history::classes(record, history));
-    let draws = options.draws.unwrap_or((DEFAULT_PAIRS / electorate.voters.len()).clamp(DEFAULT_DRAWS[0], DEFAULT_DRAWS[1]));
-    let turnouts = electorate.voters.iter().map(|voter| voter.turnout).collect();
+    let counts_seats = history.iter().any(|observed| matches!(observed.terms.rule.required_quorum(), Quorum::SquareRoot(_)));
+    let forecaster = Forecaster::new(&electorate, support, counts_seats, options)?;
+    let classes = history::classes(record, history, electorate.members.electorate);
+    let draws = options.draws.unwrap_or((DEFAULT_PAIRS / voters.len()).clamp(DEFAULT_DRAWS[0], DEFAULT_DRAWS[1]));
+    let turnouts = voters.iter().map(|voter| voter.turnout).collect();
     let search = Search { forecaster: &forecaster, history, classes: &classes, turnouts, draws };
     let (best, has_quorum) = (search.run(), search.has_quorum());
     let (salience, rally) = (best.behaviour.salience, has_quorum.then_some(best.behaviour.rally));
-    let estimates = Estimates { decisions: history.len(), voters: electorate.voters.len(), salience, rally, support };
-    let (behaviour, chances) = (best.behaviour, best.chances);
-    Ok(apply(&Model { estimates, forecaster: &forecaster, behaviour, draws, electorate: &electorate, classes, chances }))
+    let estimates = Estimates { decisions: history.len(), voters: voters.len(), salience, rally, support };
+    let Candidate { behaviour, chances, cast, .. } = best;
+    Ok(apply(&Model { estimates, forecaster: &forecaster, behaviour, draws, cast, electorate: &electorate, classes, chances }))
 }
 
 /// Fits a scenario to the decisions of a record. `table` is the name under which it looks for its table of voters.
@@ -137,42 +150,44 @@ pub fn fit(record: &Record, table: &str, options: &FitOptions) -> Result<Fit, Pr
     let counts =
         [verdicts().filter(|verdict| verdict.meets_quorum).count(), verdicts().filter(|verdict| verdict.passes()).count()];
     let period_days = Value::or_assumed(history::period_days(&history), ASSUMED_PERIOD_DAYS);
-    with_model(record, &history, options, |Model { estimates, behaviour, electorate, classes, chances, .. }| {
-        let kind = |(at, class): (usize, &Class)| Kind {
-            name: kind_name(classes, at),
-            share: class.members.len() as f64 / history.len() as f64,
-            vote: electorate.vote(&class.terms, Ticks(1)),
-        };
-        let n_silent = if record.is_weighted() { electorate.voters.len() } else { electorate.silent_weight.round() as usize };
-        let description = Description {
-            basis: format!(
-                "# Written by `folkmoot fit` from {} decisions of {} voters.\n",
-                history.len(),
-                electorate.voters.len()
-            ),
-            electorate,
-            voters: format!("table = {}", toml::Value::from(table)),
-            n_silent: if electorate.silent_weight > 0.0 { n_silent } else { 0 },
-            support: estimates.support,
-            salience: estimates.salience,
-            rally: Value::or_assumed(estimates.rally, 1.0),
-            period_days,
-            arrivals_per_day: Value::or_assumed(history::arrivals_per_day(&history), ASSUMED_ARRIVALS_PER_DAY),
-            kinds: classes.iter().enumerate().map(kind).collect(),
-        };
-        Fit {
-            estimates: estimates.clone(),
-            left_out,
-            is_small: history.len() < MIN_RELIABLE_DECISIONS,
-            recorded: counts.map(|count| count as f64 / history.len() as f64),
-            simulated: *chances,
-            scenario: description.text(),
-            voter_table: scenario::voter_table(
+    with_model(
+        record,
+        &history,
+        &record.holders,
+        options,
+        |Model { estimates, behaviour, electorate, classes, chances, .. }| {
+            let kind = |(at, class): (usize, &Class)| Kind {
+                name: kind_name(classes, at),
+                share: class.members.len() as f64 / history.len() as f64,
+                vote: electorate.vote(&class.terms, 1.0),
+            };
+            let description = Description {
+                basis: format!("# Written by `folkmoot fit` from {} decisions of {} voters.\n", history.len(), estimates.voters),
                 electorate,
-                behaviour.attention.iter().map(|per_period| per_period / period_days.number()),
-            ),
-        }
-    })
+                voters: format!("table = {}", toml::Value::from(table)),
+                unnamed: electorate.members.unnamed,
+                support: estimates.support,
+                salience: estimates.salience,
+                rally: Value::or_assumed(estimates.rally, 1.0),
+                period_days,
+                arrivals_per_day: Value::or_assumed(history::arrivals_per_day(&history), ASSUMED_ARRIVALS_PER_DAY),
+                kinds: classes.iter().enumerate().map(kind).collect(),
+            };
+            Fit {
+                estimates: estimates.clone(),
+                left_out,
+                is_small: history.len() < MIN_RELIABLE_DECISIONS,
+                recorded: counts.map(|count| count as f64 / history.len() as f64),
+                simulated: *chances,
+                members: electorate.members.count(),
+                scenario: description.text(),
+                voter_table: scenario::voter_table(
+                    electorate,
+                    behaviour.attention.iter().map(|per_period| per_period / period_days.number()),
+                ),
+            }
+        },
+    )
 }
 
 /// Names a class after its kind, with a number if that does not tell it from the others.

@@ -2,6 +2,7 @@
 //! text.
 
 use super::electorate::Electorate;
+use super::members::Unnamed;
 use super::support::Support;
 use folkmoot_base::format::plain;
 use folkmoot_base::math;
@@ -49,7 +50,7 @@ pub struct Description<'d> {
     pub electorate: &'d Electorate<'d>,
     /// The key that lists the voters, with its value.
     pub voters: String,
-    pub n_silent: usize,
+    pub unnamed: Unnamed,
     pub support: Support,
     pub salience: f64,
     /// Assumed where the record has no quorum to rally to.
@@ -99,12 +100,18 @@ impl Description<'_> {
     fn people(&self) -> String {
         let in_merit = |value: f64| plain(value * Self::disagreement(), 4);
         let stays = line("exit_threshold", "-1_000", "assumed: nobody leaves");
-        let unit = self.electorate.unit;
+        let Electorate { members, unit, holding_unit } = self.electorate;
+        let unit = holding_unit.unwrap_or(*unit);
         let in_unit = if (unit - 1.0).abs() < 1e-9 { String::new() } else { format!(", in units of {unit:.0e} recorded votes") };
+        let tokens = match (members.has_register_weights || holding_unit.is_some(), members.non_voters.is_empty()) {
+            (true, _) => "their weight in the register",
+            (false, true) => "their mean weight",
+            (false, false) => "their mean weight, or to the register's if they never voted",
+        };
         let voters = [
             "\n[people.voters]\narchetype = \"community_member\"\nseats = [\"members\"]\n".to_owned(),
             format!(
-                "{:<48}# fitted: each voter's `attention` to their turnout, `tokens` to their mean weight{in_unit}\n",
+                "{:<48}# fitted: each voter's `attention` to their turnout, `tokens` to {tokens}{in_unit}\n",
                 self.voters.clone() + "  "
             ),
             line("alone", true, "assumed: proposals do not compete for attention"),
@@ -114,31 +121,44 @@ impl Description<'_> {
             ["alpha", "rho", "stake"].map(|key| line(key, 0, "assumed: voters judge by merit alone")).concat(),
             stays.clone(),
         ];
-        let silent = [
-            "\n[people.non_voters]\narchetype = \"community_member\"\nseats = [\"members\"]\n".to_owned(),
-            line("count", self.n_silent, "assumed"),
-            line(
-                "tokens",
-                toml(self.electorate.tokens(self.electorate.silent_weight / self.n_silent.max(1) as f64)),
-                "assumed: equal parts of what the median electorate holds beyond the voters",
-            ),
-            line("alone", true, "assumed"),
-            line("attention", 0, "assumed: they never vote"),
-            stays.clone(),
-        ];
-        let no_silent =
-            "\n# The record shows no members beyond these, so a share of the electorate is a share of the voters' tokens.\n";
         let proposers = [
             "\n[people.proposers]\narchetype = \"community_member\"\nseats = [\"forum\"]\n".to_owned(),
             line("count", 1, "assumed: proposers vote no more often than others, so this one has no vote"),
-            stays,
+            stays.clone(),
         ];
-        voters.concat() + &if self.n_silent > 0 { silent.concat() } else { no_silent.to_owned() } + &proposers.concat()
+        voters.concat() + &self.non_voters(&stays) + &proposers.concat()
+    }
+
+    fn non_voters(&self, stays: &str) -> String {
+        let Unnamed { count, weight, is_count_known, is_weight_known } = self.unnamed;
+        if count == 0 {
+            return "\n# The record shows no members beyond these, so a share of the electorate is a share of their votes.\n"
+                .to_owned();
+        }
+        let of_count = if is_count_known {
+            "fitted: the members beyond the table"
+        } else {
+            "assumed: the record does not show it, or a run cannot hold them all"
+        };
+        let of_tokens = if is_weight_known {
+            "assumed: equal parts of what the electorate holds beyond the table"
+        } else {
+            "assumed: what the median voter holds"
+        };
+        let lines = [
+            "\n[people.non_voters]\narchetype = \"community_member\"\nseats = [\"members\"]\n".to_owned(),
+            line("count", count, of_count),
+            line("tokens", toml(self.electorate.tokens(weight / count as f64)), of_tokens),
+            line("alone", true, "assumed"),
+            line("attention", 0, "assumed: they never vote"),
+        ];
+        lines.concat() + stays
     }
 
     fn decisions(&self, Kind { name, share, vote }: &Kind) -> String {
         let [mean, sd] = [self.support.mean, self.support.spread / CONTEXT].map(|value| plain(value * Self::disagreement(), 4));
         let (per_year, rule) = (plain(self.arrivals_per_day.number() * share * 365.0, 2), "assumed: the rule in force");
+        let basis = if self.electorate.holding_unit.is_some() { "per_seat" } else { "tokens" };
         let parts = [
             format!("\n[proposals.{name}]\nbody = \"forum\"\nkind = \"{name}\"\n"),
             line("arrivals", format!("\"{per_year} per year\""), &self.arrivals_per_day.mark("the mean rate")),
@@ -149,7 +169,7 @@ impl Description<'_> {
                 "assumed: that merit is what gave the fitted support",
             ),
             line("selective", false, "assumed: every idea is put to the vote"),
-            format!("\n[[decisions.{name}.route]]\nvote.body = \"members\"\nvote.weight = \"tokens\"\n"),
+            format!("\n[[decisions.{name}.route]]\nvote.body = \"members\"\nvote.weight = \"{basis}\"\n"),
             line("vote.period", format!("\"{} days\"", self.period_days.number()), &self.period_days.mark("the median length")),
             if vote.quorum == Quorum::None { String::new() } else { line("vote.quorum", toml(vote.quorum), rule) },
             if vote.rounding == Rounding::Exact { String::new() } else { line("vote.rounding", toml(vote.rounding), rule) },
@@ -160,12 +180,14 @@ impl Description<'_> {
     }
 }
 
-/// Writes the table of voters. Amounts have six decimals or none, so that no point can be taken for a mark of thousands.
+/// Writes the table of voters, and of the register's non-voters. Amounts have six decimals or none, so that no point can be taken
+/// for a mark of thousands.
 pub fn voter_table(electorate: &Electorate, attention_per_day: impl Iterator<Item = f64>) -> Vec<u8> {
     let mut writer = csv::Writer::from_writer(Vec::new());
-    let rows = electorate.voters.iter().zip(attention_per_day).map(|(voter, attention)| {
-        let tokens = format!("{:.6}", electorate.tokens(voter.weight).votes());
-        [guarded(voter.name).into_owned(), format!("{attention:.9}"), tokens.trim_end_matches(".000000").to_owned()]
+    let named = electorate.members.voters.iter().chain(&electorate.members.non_voters);
+    let rows = named.zip(attention_per_day.chain(std::iter::repeat(0.0))).map(|(member, attention)| {
+        let tokens = format!("{:.6}", electorate.tokens_of(member).votes());
+        [guarded(&member.name).into_owned(), format!("{attention:.9}"), tokens.trim_end_matches(".000000").to_owned()]
     });
     for row in [["name", "attention", "tokens"].map(str::to_owned)].into_iter().chain(rows) {
         writer.write_record(row).expect("memory does not fail");

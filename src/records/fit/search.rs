@@ -1,9 +1,8 @@
 //! Chooses salience and rally by the scores of their forecasts of the fitted proposals.
 
 use super::attention::attention_for;
-use super::forecast::{Behaviour, Forecast, Forecaster, chances, measures};
+use super::forecast::{Behaviour, Forecast, Forecaster, Request, chances, measures};
 use super::history::{Class, Observed};
-use crate::count::Terms;
 use crate::scores::brier;
 
 /// The values of `rally` that are tried.
@@ -36,6 +35,8 @@ pub struct Candidate {
     quorum_score: f64,
     /// The simulated shares of proposals that meet the quorum, and that pass.
     pub chances: [f64; 2],
+    /// The weight cast on each simulated proposal.
+    pub cast: Vec<f64>,
 }
 
 impl Search<'_> {
@@ -62,8 +63,10 @@ impl Search<'_> {
     /// Scores a behaviour in which each voter has the recorded turnout, rallies included.
     fn candidate(&self, salience: f64, rally: f64) -> Candidate {
         let share = |class: &Class| class.members.len() as f64 / self.history.len() as f64;
-        let requests: Vec<(Terms, usize)> =
-            self.classes.iter().map(|class| (class.terms, (self.draws as f64 * share(class)).ceil() as usize)).collect();
+        let requests = Vec::from_iter(self.classes.iter().enumerate().map(|(stream, class)| {
+            let n_proposals = (self.draws as f64 * share(class)).ceil() as usize;
+            Request { terms: class.terms, factor: 1.0, n_proposals, stream }
+        }));
         let mut behaviour = Behaviour { salience, rally, attention: attention_for(&self.turnouts, salience) };
         let mut draws = self.forecaster.simulate(&behaviour, &requests);
         for _ in (0..CORRECTIONS).filter(|_| rally > 1.0) {
@@ -92,6 +95,8 @@ impl Search<'_> {
             crps[at] / if baseline[at] > 1e-9 * total { baseline[at] } else { total }
         };
         let turnout_score = relative(0) + relative(1);
-        Candidate { behaviour, turnout_score, quorum_score, chances: all_chances }
+        let tallies = requests.iter().zip(&draws).flat_map(|(request, draws)| draws.tallies.iter().take(request.n_proposals));
+        let cast = tallies.map(|tally| measures(tally)[1]).collect();
+        Candidate { behaviour, turnout_score, quorum_score, chances: all_chances, cast }
     }
 }

@@ -146,6 +146,9 @@ fn the_backtests_of_the_public_records_do_about_as_well_as_resampling() {
         assert!(score > 1 || ratios.len() == 3 && ratios.iter().all(|ratio| *ratio <= 1.2), "{ratios:?}");
         assert!(mean(ratios) <= 1.05, "score {score}");
     }
+    let (aave, weight_cast) = (0, 1);
+    assert!(all(&format!("/coverage/{weight_cast}/model"))[aave] >= 0.65, "Aave's intervals for the weight cast");
+    assert!(all(&format!("/scores/{weight_cast}/resampling/ratio"))[aave] <= 1.0, "Aave's score for the weight cast");
     for measure in 0..2 {
         assert!((0.6..=0.9).contains(&mean(all(&format!("/coverage/{measure}/model")))), "coverage {measure}");
     }

@@ -4,6 +4,7 @@ mod ballot_files;
 mod governor;
 mod home_made;
 mod identity;
+mod fit;
 mod loomio;
 mod nested;
 mod polls;

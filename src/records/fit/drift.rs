@@ -1,0 +1,121 @@
+//! How far the weight cast moves away from a fit, as forecasts within the fitted period show it.
+//!
+//! All weights of a later decision are multiplied by `level exp(spread e)`, with `e` standard normal. Both numbers are chosen by the
+//! scores of forecasts from a rolling origin: each knows the level of the decisions before its origin, and has the fit's shape.
+
+use crate::scores::Sample;
+use folkmoot_base::math;
+use serde::Serialize;
+
+/// The horizon, which is half as long as the fitted period, has this many parts with a spread each.
+const PARTS: usize = 4;
+
+/// The spreads that are tried.
+const SPREADS: [f64; 16] = [0.0, 0.025, 0.05, 0.075, 0.1, 0.15, 0.2, 0.25, 0.3, 0.4, 0.5, 0.6, 0.8, 1.0, 1.25, 1.5];
+
+/// At most so many origins lie evenly in the last three quarters of the fitted period.
+const ORIGINS: usize = 40;
+
+/// The recent level is the mean of the means with these half-lives, in fitted periods.
+const HALF_LIVES: [f64; 4] = [f64::INFINITY, 1.0 / 4.0, 1.0 / 8.0, 1.0 / 16.0];
+
+/// The recent level must beat the plain mean by so many standard errors.
+const MIN_STANDARD_ERRORS: f64 = 2.0;
+
+/// How the weight cast on later decisions differs from that of the fitted scenario.
+#[derive(Clone, Copy, Debug, Serialize)]
+pub struct Drift {
+    /// The median factor on all weights: 1, unless recent decisions forecast significantly better than all.
+    pub level: f64,
+    /// The standard deviation of the factor's logarithm, in each quarter of the later decisions. It never falls.
+    pub spread: [f64; PARTS],
+}
+
+impl Drift {
+    /// Returns the spread for the decision that has `ahead` others between it and `n_fitted` fitted ones.
+    pub(crate) fn spread_at(&self, ahead: usize, n_fitted: usize) -> f64 {
+        self.spread[part(ahead, n_fitted)]
+    }
+}
+
+fn part(ahead: usize, n_fitted: usize) -> usize {
+    (ahead * PARTS / n_fitted.div_ceil(2)).min(PARTS - 1)
+}
+
+/// Returns standard normal values, of which any stretch is evenly spread.
+pub fn normal_scores() -> impl Iterator<Item = f64> {
+    let golden = (math::sqrt(5.0) - 1.0) / 2.0;
+    (1..=u32::MAX).map(move |at| math::normal_quantile((f64::from(at) * golden).fract()))
+}
+
+/// Fits the drift to the weight cast on each fitted decision, in their order. `simulated` is that of the fitted scenario.
+pub fn fit_drift(cast: &[f64], simulated: &[f64]) -> Drift {
+    let mean = cast.iter().sum::<f64>() / cast.len() as f64;
+    let scores = Vec::from_iter(normal_scores().take(simulated.len()));
+    let shapes =
+        SPREADS.map(|spread| Sample::new(simulated.iter().zip(&scores).map(|(weight, e)| weight / mean * math::exp(spread * e))));
+    let [steady, recent] = [&HALF_LIVES[..1], &HALF_LIVES].map(|half_lives| Trial::new(cast, half_lives, &shapes));
+    if recent.beats(&steady) {
+        Drift { level: recent.last_level / mean, spread: recent.spread }
+    } else {
+        Drift { level: 1.0, spread: steady.spread }
+    }
+}
+
+/// Returns for each decision the mean weight cast up to it, in which older decisions count for less.
+fn levels(cast: &[f64], half_lives: &[f64]) -> Vec<f64> {
+    let mut levels = vec![0.0; cast.len()];
+    for half_life in half_lives {
+        let decay = math::pow(0.5, 1.0 / (half_life * cast.len() as f64));
+        let (mut sum, mut count) = (0.0, 0.0);
+        for (level, weight) in levels.iter_mut().zip(cast) {
+            (sum, count) = (sum * decay + weight, count * decay + 1.0);
+            *level += sum / count / half_lives.len() as f64;
+        }
+    }
+    levels
+}
+
+/// Returns the origin and the target of each forecast within `n` fitted decisions. It knows the decisions before its origin.
+fn forecasts(n: usize) -> impl Iterator<Item = [usize; 2]> {
+    let origins = n / 4..n;
+    let step = origins.len().div_ceil(ORIGINS);
+    origins.step_by(step).flat_map(move |origin| (origin..n.min(origin + n.div_ceil(2))).map(move |target| [origin, target]))
+}
+
+/// How one way to follow the level did within the fitted period.
+struct Trial {
+    last_level: f64,
+    spread: [f64; PARTS],
+    /// For each decision that was forecast, the sum of the scores at the best spreads.
+    scores: Vec<f64>,
+}
+
+impl Trial {
+    fn new(cast: &[f64], half_lives: &[f64], shapes: &[Sample; SPREADS.len()]) -> Trial {
+        let (n, levels) = (cast.len(), levels(cast, half_lives));
+        let crps = |shape: &Sample, [origin, target]: [usize; 2]| match levels[origin - 1] {
+            level if level > 0.0 => level * shape.crps(cast[target] / level),
+            _ => cast[target],
+        };
+        let mut sums = [[0.0; SPREADS.len()]; PARTS];
+        for [origin, target] in forecasts(n) {
+            let of_part = sums[part(target - origin, n)].iter_mut();
+            of_part.zip(shapes).for_each(|(sum, shape)| *sum += crps(shape, [origin, target]));
+        }
+        let best = sums.map(|sums| (0..SPREADS.len()).min_by(|one, other| sums[*one].total_cmp(&sums[*other])).unwrap_or(0));
+        let mut scores = vec![0.0; n - n / 4];
+        for [origin, target] in forecasts(n) {
+            scores[target - n / 4] += crps(&shapes[best[part(target - origin, n)]], [origin, target]);
+        }
+        let spread = std::array::from_fn(|at| best[..=at].iter().map(|best| SPREADS[*best]).fold(0.0, f64::max));
+        Trial { last_level: levels[n - 1], spread, scores }
+    }
+
+    fn beats(&self, other: &Trial) -> bool {
+        let gains = Vec::from_iter(other.scores.iter().zip(&self.scores).map(|(other, own)| other - own));
+        let (total, n) = (gains.iter().sum::<f64>(), gains.len() as f64);
+        let squares: f64 = gains.iter().map(|gain| (gain - total / n) * (gain - total / n)).sum();
+        total > MIN_STANDARD_ERRORS * math::sqrt(squares)
+    }
+}

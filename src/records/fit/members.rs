@@ -1,0 +1,232 @@
+//! Who the members are: the voters, those whom only the register or a total shows, and those behind anonymous ballots.
+
+use super::history::{Observed, median};
+use crate::amount::Amount;
+use crate::ballot::Ballot;
+use crate::record::{ANONYMOUS, Record};
+use crate::rule::Weights;
+use folkmoot_model::scenario::repeated;
+use std::borrow::Cow;
+
+/// The most members that a scenario gets, and the most that its table names. Both are within the limits of a run.
+const MAX_MEMBERS: usize = 400_000;
+const MAX_NAMED: usize = 200_000;
+
+/// Anonymous ballots are shared among no more members than this, unless more voted at once, because each is simulated.
+const MAX_SECRET_VOTERS: usize = 10_000;
+
+/// Voters who hold less than this share of the weight that they cast are delegates, whose weight the register does not show.
+const MIN_HELD_SHARE: f64 = 0.5;
+
+/// Everybody entitled to vote, with their weight.
+pub type Register = [(String, Amount)];
+
+pub struct Member<'r> {
+    pub name: Cow<'r, str>,
+    /// The share of the proposals with a ballot of theirs.
+    pub turnout: f64,
+    /// What their ballot counts for.
+    pub weight: f64,
+    /// Their weight in the register, if they are in it.
+    pub holding: Option<f64>,
+}
+
+/// Members who never voted and have no name.
+#[derive(Clone, Copy, Default)]
+pub struct Unnamed {
+    pub count: usize,
+    /// Of all together.
+    pub weight: f64,
+    pub is_count_known: bool,
+    pub is_weight_known: bool,
+}
+
+pub struct Members<'r> {
+    /// The largest weight first.
+    pub voters: Vec<Member<'r>>,
+    /// Those of the register who never voted, the largest weight first.
+    pub non_voters: Vec<Member<'r>>,
+    pub unnamed: Unnamed,
+    /// The weight of the real electorate, if the record shows it.
+    pub electorate: Option<Amount>,
+    /// Whether each ballot is one vote.
+    pub counts_heads: bool,
+    /// Whether voters have the register's weights, rather than the mean weight of their ballots.
+    pub has_register_weights: bool,
+}
+
+/// Returns the ballots that a decision's tally counts, each with its weight.
+fn counted<'o>(observed: &'o Observed) -> impl Iterator<Item = (&'o Ballot, Amount)> {
+    let answered = observed.proposal.ballots.iter().filter(|ballot| ballot.choice.answer().is_some());
+    answered.map(|ballot| (ballot, observed.terms.adjust(ballot.votes())))
+}
+
+fn sort_by_weight(members: &mut [Member]) {
+    let size = |member: &Member| (member.weight, member.holding);
+    members
+        .sort_by(|one, other| size(other).partial_cmp(&size(one)).expect("weights are numbers").then(one.name.cmp(&other.name)));
+}
+
+fn total_weight(members: &[Member]) -> f64 {
+    members.iter().map(|member| member.weight).sum()
+}
+
+fn total_held(register: &Register) -> Amount {
+    register.iter().map(|(_, held)| *held).sum()
+}
+
+fn electorates(history: &[Observed]) -> impl Iterator<Item = Amount> {
+    history.iter().filter_map(|observed| observed.terms.electorate[Weights::Adjusted as usize])
+}
+
+/// Returns the median number of members, unless it was only worked out from the register.
+fn stated_members(history: &[Observed], register: &Register, counts_heads: bool) -> Option<usize> {
+    let in_rule = median(history.iter().filter_map(|observed| observed.terms.rule.members)).map(|count| count as usize);
+    let heads = median(electorates(history)).filter(|_| counts_heads).map(|all| all.votes().round() as usize);
+    let of_register = [register.len(), total_held(register).votes().round() as usize];
+    heads.filter(|heads| !of_register.contains(heads)).or(in_rule)
+}
+
+impl<'r> Members<'r> {
+    pub fn new(record: &'r Record, history: &[Observed], register: &'r Register) -> Members<'r> {
+        let counts_heads = history.iter().flat_map(counted).all(|(_, weight)| weight == Amount::ONE);
+        let mut named = with_register(named_voters(record, history), register);
+        let has_register_weights = !register.is_empty() && !counts_heads && !are_delegates(&named);
+        for member in &mut named {
+            match member.holding {
+                _ if counts_heads => member.weight = 1.0,
+                Some(held) if has_register_weights || member.turnout <= 0.0 => member.weight = held,
+                _ => {}
+            }
+        }
+        let n_members = stated_members(history, register, counts_heads);
+        share_anonymous_ballots(&mut named, record, history, n_members.filter(|_| counts_heads));
+        sort_by_weight(&mut named);
+        let (voters, non_voters) = named.into_iter().partition(|member| member.turnout > 0.0);
+
+        let held = total_held(register);
+        // A register that holds less than every stated electorate lists only a part of it.
+        let is_whole = has_register_weights && electorates(history).min().is_none_or(|least| held >= least);
+        let electorate = if is_whole { Some(held) } else { median(electorates(history)) };
+        let unnamed = Unnamed::default();
+        let mut members = Members { voters, non_voters, unnamed, electorate, counts_heads, has_register_weights };
+        members.unnamed = members.beyond_named(n_members);
+        members.keep_within_limits();
+        members
+    }
+
+    pub fn count(&self) -> usize {
+        self.voters.len() + self.non_voters.len() + self.unnamed.count
+    }
+
+    /// Returns the weight of all who never voted.
+    pub fn silent_weight(&self) -> f64 {
+        total_weight(&self.non_voters) + self.unnamed.weight
+    }
+
+    pub fn weight(&self) -> f64 {
+        total_weight(&self.voters) + self.silent_weight()
+    }
+
+    /// Returns what the stated number of members and the electorate leave over. Where one is missing, the unnamed are like the named.
+    fn beyond_named(&self, n_members: Option<usize>) -> Unnamed {
+        let (n_named, named_weight) = (self.count(), self.weight());
+        let count = n_members.map(|all| all.saturating_sub(n_named));
+        // Sums of floats differ from the exact total in their last digits.
+        let left_over = |all: Amount| Some(all.votes() - named_weight).filter(|left| *left > 1e-9 * named_weight).unwrap_or(0.0);
+        let weight = if self.counts_heads { Some(count.unwrap_or(0) as f64) } else { self.electorate.map(left_over) };
+        let (is_count_known, is_weight_known) = (count.is_some(), weight.is_some());
+        let median_voter = self.voters.get(self.voters.len() / 2).map_or(0.0, |voter| voter.weight);
+        let weight = weight.unwrap_or(count.unwrap_or(0) as f64 * median_voter);
+        let count = count.unwrap_or((weight / named_weight * n_named as f64).ceil() as usize);
+        // Where every member is named, weight that is left over belongs to nobody.
+        Unnamed { count, weight: if count == 0 { 0.0 } else { weight }, is_count_known, is_weight_known }
+    }
+
+    /// Takes the names of the smallest non-voters, and then merges the unnamed, until a run can hold the members.
+    fn keep_within_limits(&mut self) {
+        let room = MAX_NAMED.saturating_sub(self.voters.len());
+        if let Some(smallest) = self.non_voters.get(room..).filter(|smallest| !smallest.is_empty()) {
+            self.unnamed.is_count_known |= self.unnamed.count == 0;
+            self.unnamed.count = self.unnamed.count.saturating_add(smallest.len());
+            self.unnamed.weight += total_weight(smallest);
+            self.non_voters.truncate(room);
+        }
+        let room = MAX_MEMBERS.saturating_sub(self.voters.len() + self.non_voters.len()).max(1);
+        self.unnamed.is_count_known &= self.unnamed.count <= room;
+        self.unnamed.count = self.unnamed.count.min(room);
+    }
+}
+
+/// Returns everybody who voted under their name, with the mean weight of their ballots.
+fn named_voters<'r>(record: &'r Record, history: &[Observed]) -> Vec<Member<'r>> {
+    let mut sums = vec![(0.0, 0.0); record.voters.len()];
+    for (ballot, weight) in history.iter().flat_map(counted) {
+        let (n_ballots, sum) = &mut sums[ballot.voter as usize];
+        (*n_ballots, *sum) = (*n_ballots + 1.0, *sum + weight.votes());
+    }
+    let voted = record.voters.iter().zip(sums).filter(|(name, (n_ballots, _))| *n_ballots > 0.0 && !name.starts_with(ANONYMOUS));
+    let voter = |(name, (n_ballots, sum)): (&'r String, (f64, f64))| Member {
+        name: name.into(),
+        turnout: n_ballots / history.len() as f64,
+        weight: sum / n_ballots,
+        holding: None,
+    };
+    voted.map(voter).collect()
+}
+
+/// Gives voters their holdings, and adds the other holders. Names are compared as a scenario's table compares them.
+fn with_register<'r>(mut members: Vec<Member<'r>>, register: &'r Register) -> Vec<Member<'r>> {
+    let n_voters = members.len();
+    let holder =
+        |(name, held): &'r (String, Amount)| Member { name: name.into(), turnout: 0.0, weight: 0.0, holding: Some(held.votes()) };
+    members.extend(register.iter().map(holder));
+    let pairs = repeated(&Vec::from_iter(members.iter().map(|member| &*member.name)));
+    for (first, again) in pairs.into_iter().filter(|(_, again)| *again >= n_voters) {
+        let held = members[again].holding.take().unwrap_or(0.0);
+        *members[first].holding.get_or_insert(0.0) += held;
+    }
+    members.retain(|member| member.turnout > 0.0 || member.holding.is_some());
+    members
+}
+
+fn are_delegates(members: &[Member]) -> bool {
+    let cast: f64 = members.iter().map(|member| member.turnout * member.weight).sum();
+    let held: f64 = members.iter().map(|member| member.turnout * member.holding.unwrap_or(member.weight)).sum();
+    held < MIN_HELD_SHARE * cast
+}
+
+/// Adds members until there are `n_members`, or as many as ever voted at once. Each anonymous ballot then goes to those of the
+/// nearest weight, in proportion to the decisions on which they have no ballot.
+fn share_anonymous_ballots(members: &mut Vec<Member>, record: &Record, history: &[Observed], n_members: Option<usize>) {
+    let anonymous = |observed| {
+        let ballots = counted(observed).filter(|(ballot, _)| record.voters[ballot.voter as usize].starts_with(ANONYMOUS));
+        ballots.map(|(_, weight)| weight.votes())
+    };
+    let secret = history.iter().filter(|observed| anonymous(observed).next().is_some());
+    let Some(fullest) = secret.max_by_key(|observed| observed.tally.n_ballots()) else { return };
+    let largest_turnout = fullest.tally.n_ballots() as usize;
+    let limit = largest_turnout.max(MAX_SECRET_VOTERS);
+    let mut weights = Vec::from_iter(anonymous(fullest));
+    weights.sort_by(f64::total_cmp);
+    let n_missing = n_members.unwrap_or(0).clamp(largest_turnout, limit).saturating_sub(members.len());
+    members.extend((1..=n_missing).zip(weights.into_iter().cycle()).map(|(number, weight)| Member {
+        name: format!("{ANONYMOUS}member {number}").into(),
+        turnout: 0.0,
+        weight,
+        holding: None,
+    }));
+    sort_by_weight(members);
+    let n_sharing = limit.min(members.len());
+    let mut peers = Vec::from_iter(members[..n_sharing].chunk_by_mut(|one, other| one.weight.total_cmp(&other.weight).is_eq()));
+    let borders = Vec::from_iter(peers.windows(2).map(|pair| f64::midpoint(pair[0][0].weight, pair[1][0].weight)));
+    let mut per_decision = vec![0.0; peers.len()];
+    for weight in history.iter().flat_map(anonymous) {
+        per_decision[borders.partition_point(|border| *border > weight)] += 1.0 / history.len() as f64;
+    }
+    for (peers, ballots) in peers.iter_mut().zip(per_decision) {
+        let free: f64 = peers.iter().map(|member| 1.0 - member.turnout).sum();
+        let taken = if ballots < free { ballots / free } else { 1.0 };
+        peers.iter_mut().for_each(|member| member.turnout += (1.0 - member.turnout) * taken);
+    }
+}
