@@ -53,6 +53,7 @@ pub fn assemble(draft: &mut Draft, mapping: &Mapping, summary: &mut ImportSummar
     let mut has_voted = vec![false; draft.voters.len()];
     ballots().map(|ballot| ballot.voter).chain(dropped_voters).for_each(|voter| has_voted[voter as usize] = true);
     summary.voters = has_voted.iter().filter(|has_voted| **has_voted).count();
+    super::roll::keep_as_register(draft, &has_voted);
     Ok(in_order(proposals))
 }
 

@@ -122,6 +122,7 @@ pub struct Draft {
     pub marks: Vec<(Mark, String)>,
     mark_positions: BTreeMap<Mark, u32>,
     pub holders: BTreeMap<String, Amount>,
+    pub roll: super::roll::Roll,
     /// By [`identity`].
     pub holder_rows: BTreeMap<String, Holder>,
     /// The formats of the files.

@@ -15,6 +15,7 @@ mod options;
 mod readings;
 mod repeats;
 mod reused_ids;
+mod roll;
 mod sheets;
 mod source;
 mod spreadsheet;

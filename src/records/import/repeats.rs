@@ -47,7 +47,7 @@ pub fn cast_ballots(
         votes.extend(rows.iter().filter_map(vote));
         let mut voter = Voter { proposal: &listed.proposal.id, is_poll: listed.proposal.is_poll, votes: &votes, draft };
         let Some(last) = votes.last() else {
-            electorate.push(rows[rows.len() - 1].weight);
+            electorate.push((rows[0].voter, rows[rows.len() - 1].weight));
             n_absent += 1;
             continue;
         };
@@ -57,16 +57,17 @@ pub fn cast_ballots(
             _ => voter.settle(rows.len() == entries.len(), summary)?.clone(),
         };
         let Entry { voter, weight, time, .. } = *last.entry;
-        electorate.push(weight);
+        electorate.push((voter, weight));
         listed.proposal.ballots.push(Ballot { voter, choice, weight, time });
     }
     let proposal = &mut listed.proposal;
     proposal.ballots.sort_by_key(|ballot| ballot.time);
     summary.absent += n_absent;
     if proposal.electorate.is_none() && (listed.has_roll || n_absent > 0) {
-        let is_unweighted = electorate.iter().all(Option::is_none);
-        proposal.electorate = electorate.into_iter().map(|weight| weight.or(is_unweighted.then_some(Amount::ONE))).sum();
+        let is_unweighted = electorate.iter().all(|(_, weight)| weight.is_none());
+        proposal.electorate = electorate.iter().map(|(_, weight)| weight.or(is_unweighted.then_some(Amount::ONE))).sum();
     }
+    draft.roll.add(electorate);
     Ok(())
 }
 

@@ -64,14 +64,26 @@ fn members_who_never_voted_are_as_many_and_hold_as_much_as_the_rule_says() {
 
 #[test]
 fn a_register_gives_every_member_their_weight_whatever_the_case_of_their_name() {
-    for (weights, basis) in [(Some([50, 30, 20]), "tokens"), (None, "per_seat")] {
-        let fitted = fitted(&[("v.csv", &ballots(weights)), ("holders.csv", REGISTER)]);
+    for (weights, basis) in [(Some([50, 30, 20]), "tokens"), (None, "tokens"), (None, "per_seat")] {
+        let rule = format!("[rule]\nweight = '{basis}'");
+        let fitted = fitted(&[("v.csv", &ballots(weights)), ("holders.csv", REGISTER), ("m.toml", &rule)]);
         assert_eq!(column(&fitted, 0), ["Ash", "Birch", "Cedar", "Elm", "Fir", "Gorse", "Holly"]);
         assert_eq!(column(&fitted, 2), ["60", "30", "20", "880", "5", "5", "0"]);
         assert_eq!(column(&fitted, 1)[3..], ["0.000000000"; 4]);
         assert_eq!((fitted.estimates.voters, fitted.members), (3, 7));
         assert!(fitted.scenario.contains(&format!("vote.weight = \"{basis}\"")), "{}", fitted.scenario);
     }
+}
+
+#[test]
+fn a_roll_keeps_those_who_were_always_absent() {
+    let roll = |row: &dyn Fn(u32) -> String| "proposal,voter,choice,weight\n".to_owned() + &String::from_iter((0..12).map(row));
+    let constant = roll(&|motion| format!("M{motion},Ash,yes,50\nM{motion},Elm,absent,880\nM{motion},Fir,absent,5\n"));
+    assert_eq!(column(&fitted(&[("v.csv", &constant)]), 2), ["50", "880", "5"]);
+    let changing = roll(&|motion| format!("M{motion},Ash,yes,50\nM{motion},Elm,absent,{}\n", 94 + motion));
+    assert_eq!(unnamed(&fitted(&[("v.csv", &changing)])).as_deref(), Some("2 of 50"), "no register fits every proposal");
+    let unweighted = constant.replace(",weight", "").replace(",50", "").replace(",880", "").replace(",5", "");
+    assert_eq!(unnamed(&fitted(&[("v.csv", &unweighted)])).as_deref(), Some("2 of 1"));
 }
 
 #[test]

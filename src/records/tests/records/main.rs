@@ -1,10 +1,10 @@
 //! Imports and counts invented records through the library.
 
 mod ballot_files;
+mod fit;
 mod governor;
 mod home_made;
 mod identity;
-mod fit;
 mod loomio;
 mod nested;
 mod polls;
