@@ -101,6 +101,8 @@ pub(crate) enum Method {
     Borda,
     /// The Scottish single transferable vote.
     Stv,
+    /// The single transferable vote by Meek's method.
+    Meek,
     /// Funds the options with the most votes while they fit the budget.
     Greedy,
     /// The method of equal shares.

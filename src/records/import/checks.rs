@@ -59,7 +59,7 @@ fn adds_up(stated: Amount, found: Amount, slack: u128) -> bool {
 /// counted before Snapshot had a tie-break.
 fn compare_scores(proposal: &mut Proposal) -> Vec<(u32, Amount, Amount)> {
     let method = polls::own_method(proposal);
-    if proposal.stated_scores.iter().all(Option::is_none) || method == Method::Stv {
+    if proposal.stated_scores.iter().all(Option::is_none) || matches!(method, Method::Stv | Method::Meek) {
         return Vec::new();
     }
     let differing = differing_scores(proposal, method);

@@ -1,6 +1,7 @@
 //! Counts a proposal that chooses among options.
 
 mod budget;
+mod meek;
 mod scores;
 
 use crate::amount::Amount;
@@ -33,7 +34,9 @@ impl Method {
         match self {
             Method::Sum => true,
             Method::Quadratic => proposal.ballots.iter().any(|ballot| matches!(ballot.choice, Choice::Split(_))),
-            Method::RunOff | Method::Copeland | Method::CopelandWithTies | Method::Borda | Method::Stv => is_ranked(proposal),
+            Method::RunOff | Method::Copeland | Method::CopelandWithTies | Method::Borda | Method::Stv | Method::Meek => {
+                is_ranked(proposal)
+            }
             Method::Greedy | Method::GreedyNoSkip | Method::EqualShares | Method::EqualSharesAdd1 => {
                 proposal.poll.budget.is_some()
             }
@@ -50,6 +53,7 @@ impl Method {
             Method::CopelandWithTies => ("ranked polls", "are counted by Copeland's method, without a tie-break"),
             Method::Borda => ("ranked polls", "are decided by the Borda count"),
             Method::Stv => ("ranked polls", "are counted by the Scottish single transferable vote"),
+            Method::Meek => ("ranked polls", "are counted by the single transferable vote, with Meek's method"),
             Method::Greedy => ("polls with a budget", "fund the options with the most votes, skipping those that no longer fit"),
             Method::EqualShares => ("polls with a budget", "are decided by the method of equal shares"),
             Method::GreedyNoSkip => {
@@ -65,7 +69,7 @@ impl Method {
 fn is_ranked(proposal: &Proposal) -> bool {
     let is_counted_by_rank = matches!(
         proposal.poll.method,
-        Some(Method::RunOff | Method::Copeland | Method::CopelandWithTies | Method::Borda | Method::Stv)
+        Some(Method::RunOff | Method::Copeland | Method::CopelandWithTies | Method::Borda | Method::Stv | Method::Meek)
     );
     is_counted_by_rank || proposal.ballots.iter().any(|ballot| matches!(ballot.choice, Choice::Ranked(_)))
 }
@@ -112,7 +116,9 @@ pub fn count(proposal: &Proposal, terms: &PollTerms, adjust: &dyn Fn(Amount) -> 
     let ballots = Ballots::new(proposal, method, adjust);
     let mut elected = None;
     let totals = match method {
-        Method::RunOff | Method::Stv if terms.budget.is_some() => return Err("an election cannot share out a budget".to_owned()),
+        Method::RunOff | Method::Stv | Method::Meek if terms.budget.is_some() => {
+            return Err("an election cannot share out a budget".to_owned());
+        }
         Method::RunOff if seats > 1 => return Err(format!("a run-off fills one seat, not {seats}")),
         Method::RunOff => ballots.run_off(),
         Method::Quadratic => ballots.quadratic(),
@@ -125,6 +131,11 @@ pub fn count(proposal: &Proposal, terms: &PollTerms, adjust: &dyn Fn(Amount) -> 
             } else {
                 ballots.sum()
             }
+        }
+        Method::Meek => {
+            let (totals, winners) = meek::count(ballots.lists(), ballots.options.len(), seats);
+            elected = Some(winners.into_iter().map(|at| ballots.options[at]).collect());
+            totals
         }
         Method::Stv => {
             let (totals, winners) = ballots.stv(seats);

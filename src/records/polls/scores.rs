@@ -20,7 +20,7 @@ impl<'p> Ballots<'p> {
     pub fn new(proposal: &'p Proposal, method: Method, adjust: &dyn Fn(Amount) -> Amount) -> Ballots<'p> {
         let (mut options, mut cast) = (BTreeSet::new(), Vec::new());
         // Points for a rank or a pair depend on all options, also those that nobody names.
-        if !matches!(method, Method::Sum | Method::Quadratic | Method::RunOff | Method::Stv) {
+        if !matches!(method, Method::Sum | Method::Quadratic | Method::RunOff | Method::Stv | Method::Meek) {
             options.extend(1..=proposal.options.len() as u32);
         }
         for ballot in &proposal.ballots {

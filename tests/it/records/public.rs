@@ -113,10 +113,8 @@ fn the_public_records_of_polls_agree_with_their_expected_facts() {
     for name in ["snapshot-reports", "snapshot-spaces"] {
         let (place, _, expected) = import(&folder, name);
         // The expected scores are first preferences, and shares before any square root.
-        std::fs::write(place.path("r/rule.toml"), "ranked = 'first_preference'").unwrap();
-        let proposals = std::fs::read_to_string(place.path("r/proposals.csv")).unwrap();
-        std::fs::write(place.path("r/proposals.csv"), proposals.replace(",quadratic,", ",weighted,")).unwrap();
-        let recount = recount(&place, "ranked = 'first_preference'\nweight = 'per_seat'", "");
+        std::fs::write(place.path("r/rule.toml"), "method = 'sum'").unwrap();
+        let recount = recount(&place, "method = 'sum'\nweight = 'per_seat'", "");
         let closed =
             Vec::from_iter(expected["by_proposal"].as_object().unwrap().iter().filter(|(_, it)| it["state"] != "active"));
         assert!(!closed.is_empty(), "{name}");
@@ -130,6 +128,22 @@ fn the_public_records_of_polls_agree_with_their_expected_facts() {
                 let found = list(&poll["scores"][0]).iter().find(|pair| pair[0].as_u64() == option.parse().ok()).unwrap();
                 assert_amount(&found[1], score, id);
             }
+        }
+    }
+}
+
+#[test]
+#[ignore = "needs FOLKMOOT_RECORDS: `.ci/run full` runs it where it has the data"]
+fn real_polls_get_the_scores_of_snapshots_own_code() {
+    let recount = json(&import(&folder(), "snapshot-reports").0, "recount r");
+    // The exports state no scores. These are the highest that snapshot.js 0.17.5 gives their ballots.
+    let quadratic = ("0x07387077", [(1, "2059.391258"), (2, "17.506685"), (3, "1.724976")]);
+    let run_off = ("0xafe3a042", [(3, "219.3"), (11, "97"), (9, "63")]);
+    for (id, scores) in [quadratic, run_off] {
+        let poll = list(&recount["polls"]).iter().find(|poll| poll["proposal"].as_str().unwrap().starts_with(id)).unwrap();
+        for (place, (option, score)) in scores.into_iter().enumerate() {
+            assert_eq!(poll["scores"][0][place][0], option, "{id}");
+            assert_amount(&poll["scores"][0][place][1], &score.into(), id);
         }
     }
 }

@@ -114,7 +114,7 @@ fn a_required_share_becomes_the_rule_or_leaves_the_decision_out() {
         (3, 2, "lte", 10, "voter", Some(true)),
         (3, 2, "lte", 0, "voter", Some(false)),
         (4, 3, "lte", 0, "score", Some(true)),
-        (4, 2, "lte", 0, "score", None),
+        (4, 2, "lte", 0, "score", Some(false)),
         (3, 1, "lte", 30, "score", None),
         (3, 0, "gt", 30, "score", None),
     ] {
@@ -126,6 +126,29 @@ fn a_required_share_becomes_the_rule_or_leaves_the_decision_out() {
         let found = (imported.summary.unsupported == 0).then(|| counted(&imported).decisions[0].counts[0].passes);
         assert_eq!(found, passes, "{}", options[at]);
     }
+}
+
+#[test]
+fn a_limit_on_blocks_cannot_be_applied_beside_other_votes_against() {
+    let block = r#""name": "Block", "test_operator": "lte", "test_percent": 0, "test_against": "score_percent""#;
+    let imported = group(&poll(1, r#""poll_type": "proposal""#, &[AGREE, DISAGREE, block], &["1", "- 1", "- - 1"]));
+    assert!(said(&imported, "`Block` cannot be applied"));
+}
+
+#[test]
+fn meek_passes_votes_through_a_winner_and_the_scottish_rules_do_not() {
+    // Oak wins at once. Yew's voters name it next, so under Meek's method it keeps less of every ballot, and Pine gains by that.
+    let ballots = [vec!["1 2"; 12], vec!["- 1"; 6], vec!["2 - 1 3"; 3], vec!["- - - 1"; 6]].concat();
+    let options = [TREES[0], TREES[1], TREES[2], r#""name": "Elm""#];
+    let election = |more: &str| group(&poll(1, &format!(r#""poll_type": "stv", "stv_seats": 2, {more}"#), &options, &ballots));
+    assert_eq!(counted(&election(r#""stv_method": "scottish""#)).polls[0].leaders[0], [1, 4]);
+    let meek = counted(&election(r#""stv_method": "meek""#)).polls.remove(0);
+    assert_eq!(meek.leaders[0], [1, 2]);
+    // Of 15 ballots, Oak keeps the quota of 9 and passes on two fifths.
+    for ((_, found), right) in meek.scores[0].iter().zip([10.8, 9.0, 7.2, 0.0]) {
+        assert!((found.votes() - right).abs() < 1e-5, "{found} for {right}");
+    }
+    assert!(said(&election(r#""stv_quota": "hare""#), "`hare`"));
 }
 
 #[test]

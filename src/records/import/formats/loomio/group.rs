@@ -9,7 +9,7 @@ use crate::amount::Amount;
 use crate::ballot::Answer;
 use crate::import::draft::Draft;
 use crate::import::mapping::Mapping;
-use crate::record::{ANONYMOUS, Outcome};
+use crate::record::{ANONYMOUS, Method, Outcome};
 use crate::table::{Row, Table, parse_objects};
 use folkmoot_model::scenario::Problems;
 use std::collections::{BTreeMap, BTreeSet};
@@ -151,12 +151,16 @@ impl Group<'_> {
             None => 1,
         };
         poll.proposal.poll.seats = Some(seats);
-        // For one seat, every method and quota is an instant run-off.
-        for (setting, usual, other) in [("method", "scottish", "meek"), ("quota", "droop", "hare")] {
-            let found = self.text(row, &format!("stv_{setting}"));
-            if !(found.is_empty() || found == usual || found == other && seats == 1) {
-                poll.leave_out(format!("the STV {setting} `{found}` cannot be counted"));
-            }
+        match self.text(row, "stv_method") {
+            "" | "scottish" => {}
+            "meek" => poll.proposal.poll.method = Some(Method::Meek),
+            other => poll.leave_out(format!("the STV method `{other}` is not known")),
+        }
+        match self.text(row, "stv_quota") {
+            "" | "droop" => {}
+            // For one seat, no quota changes the winner.
+            "hare" if seats == 1 => {}
+            other => poll.leave_out(format!("STV with the quota `{other}` cannot be counted")),
         }
         let ids = |list: &str| {
             let candidates = parse_objects(self.text(row, &format!("custom_fields.stv_results.{list}")));

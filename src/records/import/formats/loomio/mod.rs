@@ -189,7 +189,7 @@ impl Poll {
         let answers = self.answers(mapping).filter(|_| scores == Some(Scores::Ticks));
         self.proposal.is_poll = answers.is_none();
         if let Some(scores) = scores {
-            let method = if scores == Scores::Ranks { Method::Stv } else { Method::Sum };
+            let method = if scores == Scores::Ranks { self.proposal.poll.method.unwrap_or(Method::Stv) } else { Method::Sum };
             self.proposal.poll.method = answers.is_none().then_some(method);
             self.state_totals(file, scores, answers.as_deref(), draft);
         }

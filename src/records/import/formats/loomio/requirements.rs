@@ -3,7 +3,7 @@
 //! # Source
 //! loomio/loomio, `quorum_count` in `app/models/poll.rb`, and `test_result` in `app/services/poll_service.rb`.
 
-use super::Poll;
+use super::{Poll, Stance};
 use crate::amount::Amount;
 use crate::ballot::Answer;
 use crate::import::draft::Draft;
@@ -23,6 +23,10 @@ pub struct Requirement {
 fn share_of(percent: Amount) -> Option<Ratio> {
     let whole = 100_000_000;
     Ratio::new(percent.to_weight().0, whole).filter(|share| share.num <= share.den)
+}
+
+fn has_one_no(answers: &[Answer]) -> bool {
+    answers.iter().filter(|answer| **answer == Answer::No).count() == 1
 }
 
 impl Poll {
@@ -58,8 +62,8 @@ impl Poll {
         match keys.majority {
             Some(Majority::AtLeastOfCast(share)) => name += &format!("_yes_{}_of_cast", percent(share)),
             Some(Majority::AtLeastOfAll(share)) => name += &format!("_yes_{}_of_all", percent(share)),
-            // Loomio asks for no majority of its own, so a limit on the votes against is the whole rule.
-            _ => keys.optimistic = keys.rejection.map(|_| true),
+            // Loomio asks for no majority of its own, so a limit on the only option against is the whole rule.
+            _ => keys.optimistic = (keys.rejection.is_some() && has_one_no(answers)).then_some(true),
         }
         match keys.rejection {
             Some(Rejection::AboveOfCast(share)) => name += &format!("_no_{}_of_cast", percent(share)),
@@ -88,15 +92,17 @@ impl Poll {
         let is_of_cast = against == "score_percent";
         // A share of the eligible voters counts people, whatever their weights.
         let is_of_all = ["voter_percent", ""].contains(&against.as_str()) && !self.is_weighted() && self.n_voters.is_some();
-        let is_only_no = answers[at] == Answer::No && answers.iter().filter(|answer| **answer == Answer::No).count() == 1;
-        let is_chosen = || self.stances.iter().any(|stance| stance.chosen() == [at as u32 + 1]);
+        let chosen = || self.stances.iter().flat_map(Stance::chosen).map(|option| option as usize - 1);
+        let is_chosen = chosen().any(|other| other == at);
+        let is_only_no_chosen = is_chosen && chosen().all(|other| other == at || answers[other] != Answer::No);
+        let limits_no = answers[at] == Answer::No && (has_one_no(answers) || is_only_no_chosen);
         match operator.as_str() {
             "gte" if answers[at] == Answer::Yes && is_of_cast => keys.majority = Some(Majority::AtLeastOfCast(share)),
             "gte" if answers[at] == Answer::Yes && is_of_all => keys.majority = Some(Majority::AtLeastOfAll(share)),
-            "lte" if is_only_no && is_of_cast => keys.rejection = Some(Rejection::AboveOfCast(share)),
-            "lte" if is_only_no && is_of_all => keys.rejection = Some(Rejection::AboveOfAll(share)),
+            "lte" if is_of_cast && limits_no => keys.rejection = Some(Rejection::AboveOfCast(share)),
+            "lte" if is_of_all && limits_no => keys.rejection = Some(Rejection::AboveOfAll(share)),
             // It holds with any of these ballots and any weights.
-            "lte" if !is_chosen() => {}
+            "lte" if !is_chosen => {}
             _ => return Err(unsupported()),
         }
         Ok(())
