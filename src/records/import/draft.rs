@@ -137,7 +137,7 @@ pub struct Draft {
     pub n_superseded: usize,
     /// Whether notes have been given of which the first example is enough.
     pub has_noted_copies: bool,
-    pub has_noted_commas: bool,
+    pub has_noted_lists: bool,
     pub has_noted_pause: bool,
     pub notes: Vec<Problem>,
     /// The events of contracts, until all files are read.

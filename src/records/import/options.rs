@@ -65,8 +65,8 @@ pub struct Options<'m> {
     singles: BTreeSet<String>,
     /// In how many different cells each item between commas occurs.
     n_cells: BTreeMap<String, usize>,
-    /// A cell with commas that was read as one option, and might be a list.
-    pub doubtful: Option<String>,
+    /// A cell that was read as one option and might be a list, with what would be its separator.
+    pub doubtful: Option<(String, &'static str)>,
     mapping: &'m Mapping,
 }
 
@@ -123,12 +123,15 @@ impl<'m> Options<'m> {
             return fault(format!("one of the {most} options"), "correct it, or add it to the proposal's options");
         } else if self.is_numbered && !self.is_declared {
             let hint = "correct it, or give the poll's labels in a column `options` of the table of proposals";
-            return fault(format!("the number of an option from 1 to {MAX_OPTIONS}, as on the other ballots"), hint);
+            return fault("a number like the other ballots", hint);
         } else if self.labels.len() >= MAX_OPTIONS {
             return fault(format!("at most {MAX_OPTIONS} options"), "check that the column holds choices, and not comments");
         }
-        if text.contains(',') && self.mapping.separator().is_none() {
-            self.doubtful.get_or_insert_with(|| text.to_owned());
+        if self.doubtful.is_none() && self.mapping.separator().is_none() {
+            let has_single =
+                |separator: &&str| split(text, separator).any(|item| item != text && self.singles.contains(&identity(item)));
+            let separator = text.contains(',').then_some(",").or_else(|| ["/", " and ", "&"].into_iter().find(has_single));
+            self.doubtful = separator.map(|separator| (text.to_owned(), separator));
         }
         self.labels.push(text.to_owned());
         self.by_label.insert(identity(text), self.labels.len() as u32);

@@ -80,8 +80,8 @@ pub fn read(listed: &mut ProposalDraft, mapping: &Mapping, draft: &mut Draft) ->
     }
     if let Some(Options { labels, doubtful, .. }) = poll {
         proposal.options = labels;
-        if let Some(cell) = doubtful.filter(|_| !std::mem::replace(&mut draft.has_noted_commas, true)) {
-            draft.warn(&place, &format!("reading cells with commas, such as `{cell}`, as one option each"), &list_hint(","));
+        if let Some((cell, separator)) = doubtful.filter(|_| !std::mem::replace(&mut draft.has_noted_lists, true)) {
+            draft.warn(&place, &format!("reading cells such as `{cell}` as one option each"), &list_hint(separator));
         }
     }
     if problems.is_empty() { Ok(Meanings { readings, answers }) } else { Err(problems) }

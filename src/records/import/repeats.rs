@@ -13,8 +13,8 @@ use crate::ballot::{Ballot, Choice};
 use crate::moment::Moment;
 use folkmoot_model::scenario::Problems;
 
-/// Rows from which a proposal's only voter is taken for a placeholder.
-const MIN_PLACEHOLDER_ROWS: usize = 3;
+/// Rows from which a name is taken for a placeholder, if it is on all rows of a proposal, and if it is on most.
+const MIN_PLACEHOLDER_ROWS: [usize; 2] = [3, 5];
 
 /// A row with a ballot.
 #[derive(Clone, Copy)]
@@ -54,7 +54,7 @@ pub fn cast_ballots(
         let choice = match repeats {
             Some(Repeats::Marks) if voter.is_poll => voter.join_marks(mapping, summary)?,
             Some(Repeats::Last) => voter.keep_last(summary).clone(),
-            _ => voter.settle(rows.len() == entries.len(), summary)?.clone(),
+            _ => voter.settle(entries.len(), summary)?.clone(),
         };
         let Entry { voter, weight, time, .. } = *last.entry;
         electorate.push((voter, weight));
@@ -118,8 +118,8 @@ impl<'e> Voter<'_, 'e> {
         self.votes[self.votes.len() - 1].choice
     }
 
-    /// Returns the choice that counts, if the rows show which it is. `is_alone`: whether nobody else has a row.
-    fn settle(&mut self, is_alone: bool, summary: &mut ImportSummary) -> Result<&'e Choice, Problems> {
+    /// Returns the choice that counts, if the rows show which it is. `n_rows`: those of all voters.
+    fn settle(&mut self, n_rows: usize, summary: &mut ImportSummary) -> Result<&'e Choice, Problems> {
         let (first, last) = (self.votes[0], self.votes[self.votes.len() - 1]);
         if self.votes.len() == 1 {
             return Ok(last.choice);
@@ -127,14 +127,19 @@ impl<'e> Voter<'_, 'e> {
         let sources = &self.draft.sources;
         let is_home_made = sources.of(last.entry.position).layout.is_some();
         let is_one_table = |vote: &Vote| sources.table_of(vote.entry.position) == sources.table_of(first.entry.position);
-        if is_alone && is_home_made && self.votes.len() >= MIN_PLACEHOLDER_ROWS && self.votes.iter().all(is_one_table) {
-            return Err(self.refusal(first, last, "that name on all its ballots"));
+        let (n_own, [of_all, of_most]) = (self.votes.len(), MIN_PLACEHOLDER_ROWS);
+        let is_placeholder = n_own >= of_all && n_own == n_rows || n_own >= of_most && 2 * n_own > n_rows;
+        if is_placeholder && is_home_made && self.votes.iter().all(is_one_table) {
+            return Err(self.refusal(first, last, "that name on most of its ballots"));
         } else if let Some((pair, why)) = self.votes.windows(2).find_map(|pair| Some((pair, self.doubt(pair[0], pair[1])?))) {
             return Err(self.refusal(pair[0], pair[1], why));
         } else if is_home_made && last.entry.time.is_none() && !std::mem::replace(&mut self.draft.has_noted_copies, true) {
             let message = format!("counting identical rows once, such as {}", self.both_rows(first, last));
             let hint = format!("if they are not copies: {}", self.hint(first, last));
-            self.draft.note(&self.draft.sources.place(last.entry.position), &message, &hint);
+            // Two members may share a name, but not an address.
+            let report = if self.name().starts_with("0x") { Draft::note } else { Draft::warn };
+            let place = self.draft.sources.place(last.entry.position);
+            report(self.draft, &place, &message, &hint);
         }
         self.keep_last(summary);
         // One download may still have the choice encrypted that another reveals.
@@ -164,6 +169,8 @@ impl<'e> Voter<'_, 'e> {
             None
         } else if has_other_weight {
             Some("two with different weights, and no later time")
+        } else if is_one_table && one.is_wide() && !is_same_time {
+            Some("two rows of that name")
         } else {
             differs_elsewhere.then_some("two that differ in a column which is not read")
         }

@@ -13,6 +13,9 @@ const MIN_HASH_LENGTH: usize = 32;
 
 const SECONDS_A_DAY: i64 = 86_400;
 
+/// The time within which a voter's rows may be the marks of one ballot.
+const QUICK_SECONDS: i64 = 600;
+
 /// Days after which a few voters' second ballots, and then a single voter's, are more likely another meeting than a change of mind.
 const WEEK: i64 = 7;
 const MONTH: i64 = 28;
@@ -30,6 +33,9 @@ struct Sign<'e> {
 pub fn check(listed: &ProposalDraft, votes: &[Vote], is_one_each: bool, draft: &mut Draft) -> Result<(), Problems> {
     let id = &listed.proposal.id;
     let is_hash = id.split(|c: char| !c.is_ascii_alphanumeric()).any(|word| word.len() >= MIN_HASH_LENGTH);
+    if is_one_each && listed.proposal.is_poll && !is_hash {
+        check_marks(id, votes, draft)?;
+    }
     let roll_call = || second_roll_call(votes).filter(|_| is_one_each);
     let doubt = || two_files(votes, draft).or_else(roll_call);
     let Some(Sign { found, earlier, later }) = (!is_hash).then(doubt).flatten() else {
@@ -46,6 +52,26 @@ pub fn check(listed: &ProposalDraft, votes: &[Vote], is_one_each: bool, draft: &
     let hint = format!("if it is two, {}{together}", apart(earlier, later, draft));
     let found = format!("{found}: {}", both_rows(earlier, later, draft));
     Err(crate::invalid(&draft.sources.place(later.position), &format!("one decision with the id `{id}`"), &found, &hint))
+}
+
+/// Refuses a home-made poll in which most voters seem to change their minds within minutes: its rows are more likely marks.
+fn check_marks(id: &str, votes: &[Vote], draft: &Draft) -> Result<(), Problems> {
+    let voters = || votes.chunk_by(|one, other| one.entry.voter == other.entry.voter);
+    let is_quick = |rows: &&[Vote]| match (rows[0].entry.time, rows.get(1).and_then(|second| second.entry.time)) {
+        (Some(Moment::Time(first)), Some(Moment::Time(second))) => (1..=QUICK_SECONDS).contains(&(second - first)),
+        _ => false,
+    };
+    let quick =
+        Vec::from_iter(voters().filter(is_quick).filter(|rows| draft.sources.of(rows[0].entry.position).layout.is_some()));
+    if quick.len() < 2 || 2 * quick.len() < voters().count() {
+        return Ok(());
+    }
+    let (one, other) = (quick[0][0].entry, quick[0][1].entry);
+    let name = &draft.voters[one.voter as usize];
+    let found = format!("several of {} voters within minutes, such as `{name}`: {}", quick.len(), both_rows(one, other, draft));
+    let hint = "under `[ballots]` in a mapping, add `repeats = \"marks\"` for a row for each mark, or `repeats = \"last\"` if the last \
+                row counts";
+    Err(crate::invalid(&draft.sources.place(other.position), &format!("one ballot of each voter on `{id}`"), &found, hint))
 }
 
 pub fn both_rows(one: &Entry, other: &Entry, draft: &Draft) -> String {
@@ -88,8 +114,12 @@ fn two_files<'e>(votes: &[Vote<'e>], draft: &Draft) -> Option<Sign<'e>> {
         let (one, other) = (pair[0].entry, pair[1].entry);
         one.voter == other.voter && one.time == other.time && pair[0].choice == pair[1].choice && table(one) != table(other)
     };
-    if votes.windows(2).any(is_copy) {
-        return None;
+    if let Some([one, other]) = votes.windows(2).find(|pair| is_copy(pair)) {
+        // A wide table is a whole roll, so a later download of it has all the ballots of the earlier one.
+        let n_in = |vote: &Vote| votes.iter().filter(|it| table(it.entry) == table(vote.entry)).count();
+        let is_roll = one.entry.time.is_none() && draft.sources.of(one.entry.position).is_wide();
+        let is_other = is_roll && votes.windows(2).filter(|pair| is_copy(pair)).count() < n_in(one).min(n_in(other));
+        return if is_other { sign("two files with some of the same voters", one.entry, other.entry) } else { None };
     }
     let tables = BTreeMap::from_iter(votes.iter().rev().map(|vote| (table(vote.entry), vote.entry)));
     let mut by_name = BTreeMap::new();

@@ -21,6 +21,7 @@ pub struct Layout {
     pub proposal: Vec<String>,
     pub voter: Vec<String>,
     pub unread: Vec<String>,
+    pub is_wide: bool,
     /// Whether a column speaks of proxies, so that a voter's later row may be somebody else's ballot.
     pub has_proxies: bool,
 }
@@ -70,6 +71,10 @@ impl Sources {
 }
 
 impl Source {
+    pub fn is_wide(&self) -> bool {
+        self.layout.as_ref().is_some_and(|layout| layout.is_wide)
+    }
+
     /// Returns the line of `[ballots]` that puts a column or token before the ids of its proposals.
     pub fn proposal_line(&self, first: &str) -> String {
         let own = [OWN.to_owned()];

@@ -14,8 +14,9 @@ const ON_BEHALF_OF: [&str; 4] = ["onbehalfof", "proxyfor", "asproxyfor", "voting
 /// Headings that can only mean when a row was submitted, even in a wide table.
 const TIMESTAMP: [&str; 8] =
     ["timestamp", "datetime", "votedat", "castat", "submittedat", "submissiontime", "completiontime", "zeitstempel"];
-const TIME: [&str; 9] =
-    ["time", "dateandtime", "date/time", "votetime", "timecast", "timeofvote", "createdat", "created", "submitted"];
+const TIME: [&str; 5] = ["dateandtime", "date/time", "createdat", "created", "submitted"];
+/// Headings of a whole time, or of the time of day beside a date.
+const CLOCK: [&str; 4] = ["time", "votetime", "timecast", "timeofvote"];
 const DATE: [&str; 6] = ["date", "votedate", "datecast", "dateofvote", "votedon", "submissiondate"];
 
 pub fn has_all(table: &Table, key: &Key) -> bool {
@@ -85,10 +86,10 @@ impl BallotColumns {
     }
 
     fn guess_time(&mut self, guess: &dyn Fn(&[&str]) -> Option<String>) {
-        match (self.time.is_some(), guess(&TIMESTAMP), guess(&DATE), guess(&TIME)) {
+        match (self.time.is_some(), guess(&TIMESTAMP), guess(&DATE), guess(&CLOCK).or(guess(&TIME))) {
             (true, ..) => {}
             (_, Some(timestamp), ..) => self.time = Some(timestamp),
-            (_, _, Some(date), time) => (self.time, self.time_of_day) = (Some(date), self.time_of_day.take().or(time)),
+            (_, _, Some(date), _) => (self.time, self.time_of_day) = (Some(date), self.time_of_day.take().or(guess(&CLOCK))),
             (_, _, None, time) => self.time = time,
         }
     }

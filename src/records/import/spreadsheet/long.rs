@@ -12,7 +12,7 @@ use folkmoot_model::scenario::Problems;
 
 /// Headings of columns that have one value for each decision, as [`plain_name`] spells them.
 const SCOPES: &str = "meeting|meetingid|meetingdate|agm|round|contract|contractaddress|governor|dao|space|space.id|spaceid|\
-                      proposaltitle|motiontitle";
+                      year|sitting|assembly|proposaltitle|motiontitle|motiontext|question";
 
 /// `unread`: the columns that nothing names.
 pub fn read(

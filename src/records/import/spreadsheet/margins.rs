@@ -15,7 +15,7 @@ const ABOUT_MEMBERS: &str = "present|attended|attending|attendance|inattendance|
     eligibletovote|entitled|entitledtovote|voting|votingmember|votingrights|active|paid|paidup|duespaid|feespaid|ingoodstanding|\
     member|membernumber|memberno|memberid|id|no|nr|number|name|firstname|lastname|surname|signed|signedin|signature|checkedin|\
     registered|email|emailaddress|phone|address|unit|flat|role|party|joined|membersince|year|age|shares|weight|votes|votingpower|\
-    units|status|date|time|meeting|note|notes|comment|comments|remarks|quorum|quorate";
+    units|status|date|time|meeting|note|notes|comment|comments|remarks|quorum|quorate|postal|branch|department";
 
 /// What minutes say about a motion.
 const ABOUT_MOTIONS: &str = "result|results|outcome|decision|verdict|status|passed|carried|approved|adopted|accepted|rejected|\
@@ -24,14 +24,22 @@ const ABOUT_MOTIONS: &str = "result|results|outcome|decision|verdict|status|pass
     boardrecommendation|title|description|subject|type|kind|proposer|proposedby|movedby|seconder|secondedby|id|number|date|time|\
     year|meeting|amount|cost|note|notes|comment|comments|remarks";
 
+/// Words that add nothing to those, as in `Present at the AGM` or `Final result`.
+const FILLERS: [&str; 17] = [
+    "at", "by", "in", "of", "the", "is", "was", "agm", "meeting", "vote", "ballot", "motion", "final", "overall", "form", "y",
+    "n",
+];
+
 pub const RESULTS: [&str; 3] = ["result", "outcome", "decision"];
 
 /// The highest number that a column may have and still be taken for a poll without a word from the mapping.
 const MAX_UNDECLARED_OPTION: u32 = 20;
 
 /// What the cells of a column have shown.
-#[derive(Clone, Copy, Default)]
+#[derive(Clone, Default)]
 struct Cells {
+    first: Option<String>,
+    is_varied: bool,
     has_words: bool,
     has_text: bool,
     has_small_numbers: bool,
@@ -43,6 +51,7 @@ impl Cells {
         if text.is_empty() || self.has_words && self.has_text {
             return;
         }
+        self.is_varied |= !self.first.get_or_insert_with(|| text.to_owned()).eq_ignore_ascii_case(text);
         let is_word = matches!(mapping.words.known(text), Some(Meaning::Cast(_)));
         self.has_words |= is_word;
         if text.parse::<u32>().is_ok_and(|number| (1..=MAX_UNDECLARED_OPTION).contains(&number)) {
@@ -54,7 +63,7 @@ impl Cells {
         }
     }
 
-    fn is_numeric(self) -> bool {
+    fn is_numeric(&self) -> bool {
         !self.has_text && (self.has_small_numbers || self.has_other_numbers)
     }
 }
@@ -84,10 +93,12 @@ pub fn is_no(role: Role, name: &str) -> bool {
     if name.len() > 24 || name.contains(|c: char| c.is_ascii_digit()) {
         return false;
     }
-    let letters = String::from_iter(name.chars().filter(|c| c.is_alphabetic()).flat_map(char::to_lowercase));
+    let name = name.to_lowercase();
+    let parts = || name.split(|c: char| !c.is_alphabetic());
+    let (letters, core) = (String::from_iter(parts()), String::from_iter(parts().filter(|part| !FILLERS.contains(part))));
     let words = if role == Role::Proposal { ABOUT_MEMBERS } else { ABOUT_MOTIONS };
-    let is_sum = name.get(..6).is_some_and(|start| start.eq_ignore_ascii_case("total "));
-    is_sum || words.split('|').any(|word| word == letters)
+    // An initial is no filler: `Y No` may be a member, and `Motion N` a motion.
+    name.starts_with("total ") || words.split('|').any(|word| word == letters || word == core && core.len() > 3)
 }
 
 /// What the free columns of a table turn out to be.
@@ -96,6 +107,8 @@ pub struct Sorted<'t> {
     /// Those with choices, each with the name in its heading.
     pub named: Vec<(usize, &'t str)>,
     pub left_out: Vec<usize>,
+    /// The headings of those among `named` whose numbers are taken for options.
+    pub numbered: Vec<&'t str>,
     /// Those that do not fit the pattern.
     pub unread: Vec<usize>,
     pub weight: Option<usize>,
@@ -129,7 +142,10 @@ pub fn sort_columns<'t>(
     let has_polls = mapping.proposals.as_ref().is_some_and(|listed| listed.polls.is_some() || listed.options.is_some());
     for (&at, cells) in free.iter().zip(seen) {
         let heading = table.columns[at].as_str();
-        let is_amount = cells.is_numeric() && !cells.has_words && !has_polls && (cells.has_other_numbers || has_words);
+        let is_unexplained = !cells.has_words && !has_polls && !columns.polls.contains(heading);
+        let is_amount = cells.is_numeric() && (cells.has_other_numbers || has_words && !columns.polls.is_all());
+        // With `"*"` among the words, no cell of a column of places or remarks would be an error.
+        let is_remark = cells.has_text && cells.is_varied && mapping.words.of_other_words().is_some() && !columns.polls.is_all();
         let is_weight = cells.is_numeric() && role == Role::Proposal && WEIGHT.contains(&plain_name(heading).as_str());
         if heading.is_empty() {
             sorted.unread.push(at);
@@ -139,9 +155,10 @@ pub fn sort_columns<'t>(
             sorted.weight = Some(at);
         } else if role == Role::Voter && is_among(&RESULTS, heading) && sorted.result.is_none() {
             sorted.result = Some(at);
-        } else if is_no(role, heading) || is_amount && !columns.polls.contains(heading) && !columns.polls.is_all() {
+        } else if is_no(role, heading) || is_unexplained && (is_amount || is_remark) {
             sorted.left_out.push(at);
         } else {
+            sorted.numbered.extend((is_unexplained && cells.is_numeric() && !columns.polls.is_all()).then_some(heading));
             sorted.named.push((at, heading));
         }
     }

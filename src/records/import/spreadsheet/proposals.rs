@@ -126,9 +126,8 @@ impl Method {
     const WORDS: &str = "`sum`, `quadratic`, `run_off`, `copeland`, `borda` or `stv`";
 
     fn named(word: &str) -> Option<Method> {
-        toml::Value::from(word.to_lowercase().replace(['-', ' '], "_"))
-            .try_into()
-            .ok()
-            .filter(|method| ![Method::Greedy, Method::EqualShares].contains(method))
+        toml::Value::from(word.to_lowercase().replace(['-', ' '], "_")).try_into().ok().filter(|method| {
+            ![Method::Greedy, Method::GreedyNoSkip, Method::EqualShares, Method::EqualSharesAdd1].contains(method)
+        })
     }
 }

@@ -1,5 +1,6 @@
 //! Reads a register of holders, and gives its weights to ballots that have none.
 
+use super::margins::has_choices;
 use super::{listed, position};
 use crate::amount::Amount;
 use crate::import::draft::{Draft, Entry, Holder, Known, Mark, identity, normalised};
@@ -20,8 +21,11 @@ pub fn read(table: &Table, columns: &HolderColumns, mapping: &Mapping, draft: &m
     let is_unread = |at: &usize| Some(*at) != weight && names.columns().all(|column| column != *at);
     let unread = Vec::from_iter((0..table.columns.len()).filter(is_unread).map(|at| &table.columns[at]));
     if !unread.is_empty() && !mapping.is_stored {
-        let hint = "`voter` and `weight` under `[holders]` in a mapping name its columns";
-        draft.note(table.file, &format!("reading a register of holders, and ignoring {}", listed(&unread)), hint);
+        let message = format!("reading a register of holders, and ignoring {}", listed(&unread));
+        let hint = "in a mapping, `[holders]` names the columns of a register, and `[ballots]` those of ballots";
+        let is_guessed = mapping.holders.as_ref().is_none_or(|holders| holders.headings().is_empty());
+        let report = if is_guessed && has_choices(table, mapping) { Draft::warn } else { Draft::note };
+        report(draft, table.file, &message, hint);
     }
     table.for_each(|row| {
         if names.columns().any(|column| draft.skips_total(table.file, row.text(column))) {

@@ -12,7 +12,8 @@ use chrono::{NaiveTime, Timelike};
 use folkmoot_model::scenario::Problems;
 
 /// What secret ballots have in place of a name.
-const NO_NAMES: [&str; 8] = ["anonymous", "anonymous voter", "anon", "anonym", "anonyme", "secret", "secret ballot", "redacted"];
+const NO_NAMES: [&str; 10] =
+    ["anonymous", "anonymous voter", "anon", "anonym", "anonyme", "secret", "secret ballot", "hidden", "withheld", "redacted"];
 
 /// What the column `on_behalf_of` has for a voter's own ballot.
 const ONESELF: [&str; 8] = ["", "-", "self", "myself", "own", "none", "n/a", "na"];
@@ -49,6 +50,7 @@ impl<'t> RowReader<'t> {
             proposal: columns.proposal.0.clone(),
             voter: columns.voter.0.clone(),
             unread: unread.iter().map(|at| table.columns[*at].clone()).collect(),
+            is_wide: columns.choice.is_none(),
             has_proxies: !proxies.is_empty(),
         });
         RowReader {

@@ -24,7 +24,7 @@ pub fn read(
 ) -> Result<bool, Problems> {
     let role = if columns.proposal.is_whole() { Role::Voter } else { Role::Proposal };
     let free = Vec::from_iter(free.iter().copied().filter(|at| !draft.skips_total(table.file, &table.columns[*at])));
-    let Sorted { named, left_out, unread, weight, result } = sort_columns(table, columns, &free, role, mapping)?;
+    let Sorted { named, left_out, numbered, unread, weight, result } = sort_columns(table, columns, &free, role, mapping)?;
     let mut names = BTreeSet::new();
     if let Some(pattern) = columns.columns.as_ref().filter(|_| named.is_empty()) {
         let hint = "in `columns`, `{}` stands for the name and `*` for any text";
@@ -40,6 +40,10 @@ pub fn read(
         let hint = format!("to count heads, add {} under `[ballots]`", ignoring(table, at));
         draft.note(table.file, &format!("reading `{}` as the weights of the ballots", table.columns[at]), &hint);
         reader.weight = weight;
+    }
+    if !numbered.is_empty() && !mapping.words.names_answers() {
+        let hint = "`[words]` says which numbers mean yes and no; under `[ballots]`, `polls = true` confirms it and `ignore` skips columns";
+        draft.warn(table.file, &format!("reading the numbers under {} as the options of polls", listed(&numbered)), hint);
     }
     reader.note_unread(table, &unread, draft);
     let mut sheet = Sheet { reader, named, role, result, mapping, ids: Vec::new(), first_id: String::new() };

@@ -8,7 +8,14 @@ const POLLS: &str = "[ballots]\npolls = true";
 
 #[test]
 fn what_minutes_have_beside_the_ballots_is_named_and_left_out() {
-    for (heading, cell) in [("Present", "yes"), ("Proxy?", "no"), ("Folio", "1042"), ("Lots", "2"), ("E-mail", "a@b.example")] {
+    for (heading, cell) in [
+        ("Present", "yes"),
+        ("Proxy?", "no"),
+        ("Present at the AGM", "yes"),
+        ("Folio", "1042"),
+        ("Lots", "2"),
+        ("E-mail", "a@b.example"),
+    ] {
         let table = format!("Name,{heading},Roof\nAsh,{cell},yes\nIn favour,,1\n");
         assert_eq!(ballots(&[("v.csv", &table), WIDE]), ["Roof,Ash,yes,,"]);
         assert!(notes(&[("v.csv", &table), WIDE]).contains(&format!("`{heading}`, `In favour`")), "{heading}");
@@ -117,4 +124,22 @@ fn a_mapping_gives_the_method_the_seats_and_the_winners() {
         let imported = import(&[("p.csv", &proposals), ("v.csv", &votes), ("m.toml", mapping)]);
         assert_eq!(imported.summary.differing_results.len(), n_differing);
     }
+}
+
+#[test]
+fn marks_with_times_of_their_own_are_no_changes_of_mind() {
+    let table = "proposal,voter,choice,time\nBoard,Ash,Oak,2024-03-12 10:00\nBoard,Ash,Yew,2024-03-12 10:01\n\
+                 Board,Elm,Oak,2024-03-12 11:00\nBoard,Elm,Fir,2024-03-12 11:01\n";
+    assert_eq!(choices(&settled(&[("v.csv", table)], POLLS, &["v.csv:2 and v.csv:3"], "repeats = \"marks\"")), "1+2, 1+3");
+}
+
+#[test]
+fn columns_that_no_word_explains_are_named() {
+    let any_other = [
+        ("v.csv", "Name,Town,Roof,Van\nAsh,Ayr,J,N\nElm,Ely,N,N\n"),
+        ("m.toml", "ballots.voter = 'Name'\nwords = { yes = 'J', no = '*' }"),
+    ];
+    assert_eq!(ballots(&any_other), ["Roof,Ash,yes,,", "Roof,Elm,no,,", "Van,Ash,no,,", "Van,Elm,no,,"]);
+    assert!(notes(&any_other).contains("`Town`"));
+    assert!(notes(&[("v.csv", "Name,Lots,Chair\nAsh,5,1\n"), WIDE]).contains("numbers under `Lots`, `Chair`"));
 }

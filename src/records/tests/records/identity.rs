@@ -99,7 +99,8 @@ fn rows_that_may_stand_beside_each_other_are_refused() {
         ("motion,member,vote,shares,date\n1,Ash,yes,1,2024-03-12\n1,Ash,yes,2,2024-03-13\n", "different weights"),
         ("motion,member,vote,date,Proxy\n1,Ash,yes,2024-03-12,\n1,Ash,no,2024-03-13,Elm\n", "different proxies"),
         ("motion,member,vote,date\n1,Ash,yes,2024-03-12\n1,Ash,no,2024-03-12\n", "no later time"),
-        ("motion,member,vote\n1,***,yes\n1,***,yes\n1,***,yes\n", "all its ballots"),
+        ("motion,member,vote\n1,***,yes\n1,***,yes\n1,***,yes\n", "most of its ballots"),
+        ("Year,motion,member,vote\n2023,1,Ash,yes\n2024,1,Elm,no\n", "`2023` under `Year`"),
     ] {
         assert!(try_import(&[("v.csv", table)]).is_err_and(|message| message.contains(cause)), "{table}");
     }
@@ -146,4 +147,21 @@ fn a_holder_with_two_rows_needs_a_word_from_the_mapping() {
     let files = [("v.csv", "proposal,voter,choice\nRoof,Ash,yes\n"), ("h.csv", "voter,weight\nAsh,10\nASH,10\n")];
     assert!(try_import(&files).is_err_and(|message| message.contains("h.csv:2 and at h.csv:3")));
     assert_eq!(ballots(&[files[0], files[1], ("m.toml", "holders.repeats = 'add'")]), ["Roof,Ash,yes,20,"]);
+}
+
+#[test]
+fn a_wide_table_is_a_whole_roll() {
+    let mapping = "[ballots]\nvoter = 'Name'";
+    let twice = [("v.csv", "Name,Roof\nAsh,yes\nAsh,yes\n")];
+    assert_eq!(settled(&twice, mapping, &["two rows of that name"], r#"repeats = "separate""#).len(), 2);
+    let first = ("a.csv", "Name,M1\nAsh,yes\nElm,yes\n");
+    let other = ("b.csv", "Name,M1\nAsh,yes\nFir,no\n");
+    assert_eq!(settled(&[first, other], mapping, &["some of the same voters"], r#"proposal = ["{file}", "{}"]"#).len(), 4);
+    assert_eq!(ballots(&[first, ("b.csv", "Name,M1\nAsh,yes\nElm,yes\nFir,no\n"), ("m.toml", mapping)]).len(), 3);
+}
+
+#[test]
+fn another_time_beside_a_date_is_not_its_time_of_day() {
+    let table = "Created,Date,motion,member,vote\n2020-01-01,2024-01-02,1,Ash,yes\n";
+    assert_eq!(ballots(&[("v.csv", table)]), ["1,Ash,yes,,2024-01-02"]);
 }

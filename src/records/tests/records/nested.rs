@@ -68,9 +68,9 @@ fn a_refusal_suggests_the_path() {
 
 #[test]
 fn a_key_that_first_appears_late_is_read_and_too_many_are_refused() {
-    let early = r#"{"proposal":1,"voter":1,"choice":"y"}"#.repeat(200_001);
+    let early = String::from_iter((3..200_004).map(|voter| format!(r#"{{"proposal":1,"voter":{voter},"choice":"y"}}"#)));
     let late = format!(r#"{early}{{"proposal":1,"voter":2,"choice":"y","weight":5}}"#);
-    assert!(try_import(&[("votes.jsonl", &late)]).unwrap_err().contains("weight"));
+    assert!(try_import(&[("votes.jsonl", &late)]).unwrap_err().contains("a weight on every ballot"));
     let keys = String::from_iter((0..=100_000).map(|key| format!("{{\"k{key}\":1}}")));
     assert!(try_import(&[("votes.jsonl", &keys)]).unwrap_err().contains("at most 100000 different keys"));
 }
