@@ -20,6 +20,7 @@ mod record;
 mod recount;
 mod rejection;
 mod rule;
+mod scenario_rule;
 mod scores;
 mod settings;
 mod store;

@@ -3,12 +3,12 @@
 use crate::amount::Amount;
 use crate::record::{Method, Proposal};
 use crate::rejection::Rejection;
+use crate::scenario_rule::keys_of_scenario;
 use crate::{invalid, settings};
 use folkmoot_base::format;
 use folkmoot_base::rules::majority::Majority;
 use folkmoot_base::rules::quorum::{Quorum, QuorumBase, Rounding};
-use folkmoot_base::rules::weight::{Basis, Curve};
-use folkmoot_base::rules::{Mechanism, Vote};
+use folkmoot_base::rules::weight::Curve;
 use folkmoot_base::text::{Prose, at_least, counted, exact_part};
 use folkmoot_base::units::{Ratio, Weight};
 use folkmoot_base::written::{Factor, Threshold};
@@ -18,7 +18,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU32;
 use std::path::Path;
 
-const HINT: &str = "copy the record's `rule.toml` and change it; `folkmoot help recount` lists the keys";
+pub const HINT: &str = "copy the record's `rule.toml` and change it; `folkmoot help recount` lists the keys";
 
 /// What a ballot weighs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
@@ -352,50 +352,6 @@ impl Rules {
         let head = format!("# The rule that was in force. {source}.\n# `folkmoot help recount` lists the keys.\n\n");
         head + &general.to_toml() + &kinds.collect::<String>()
     }
-}
-
-/// Returns the keys of a scenario's vote that bear on the count.
-fn keys_of_scenario(name: &str, scenario: &Scenario, wanted: Option<&str>) -> Result<Keys, Problems> {
-    let stages = scenario.kinds.iter().flat_map(|kind| kind.route.iter().map(move |stage| (kind, stage)));
-    let votes: Vec<(String, &Vote)> = Vec::from_iter(stages.filter_map(|(kind, stage)| match &stage.mechanism {
-        Mechanism::Vote(vote) => Some((format!("{}.{}", kind.name, stage.name), vote)),
-        _ => None,
-    }));
-    let is_wanted = |path: &str| wanted.is_none_or(|wanted| path == wanted || path.split('.').next() == Some(wanted));
-    let [(path, vote)] = Vec::from_iter(votes.iter().filter(|(path, _)| is_wanted(path)))[..] else {
-        let all = Vec::from_iter(votes.iter().map(|(path, _)| format!("`{path}`"))).join(", ");
-        let hint = if votes.is_empty() { HINT.to_owned() } else { format!("choose one with `--stage`: {all}") };
-        let n_found = votes.iter().filter(|(path, _)| is_wanted(path)).count();
-        return Err(invalid(name, "one stage with a `vote`", &n_found.to_string(), &hint));
-    };
-    let unsupported = [
-        ("weight.mixed", matches!(vote.weight, Basis::Mixed(_))),
-        ("delegation", vote.delegation.is_some()),
-        ("veto", vote.veto.is_some()),
-        ("confirm", vote.confirm.is_some()),
-        ("casting_vote", vote.casting_vote.is_some()),
-    ];
-    if let Some((key, _)) = unsupported.into_iter().find(|(_, is_used)| *is_used) {
-        let hint = "a record does not show what that would do: remove it for the recount";
-        return Err(invalid(name, "a vote that follows from its ballots", &format!("`{key}` in `{path}`"), hint));
-    }
-    // The scenario counts tokens in a unit of its own.
-    let in_votes = |weight: Weight| match vote.weight {
-        Basis::Tokens => Amount::from_votes(weight.0 as f64 / scenario.per_token).to_weight(),
-        _ => weight,
-    };
-    Ok(Keys {
-        weight: Some(if vote.weight == Basis::PerSeat { Weighing::PerSeat } else { Weighing::Recorded }),
-        curve: Some(vote.curve),
-        cap: vote.cap,
-        quorum: Some(with_amount(vote.quorum, in_votes)),
-        rounding: Some(vote.rounding),
-        approval: vote.approval,
-        // As in the engine.
-        quorum_on: Some(Weights::Adjusted),
-        majority: Some(with_margin(vote.majority, in_votes)),
-        ..Keys::default()
-    })
 }
 
 /// Converts the amount of a quorum that is a number of votes.
