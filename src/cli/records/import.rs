@@ -19,8 +19,9 @@ Examples:
   folkmoot import minutes.csv --map minutes.toml --out minutes
 
 These need no mapping: Snapshot's CSV reports and JSON, Governor events, Tally's JSON, Loomio's
-poll CSV and group JSON, and a table with the columns `proposal`, `voter`, `choice` and optionally
-`weight`, `time`, `quorum` and `outcome`. Anything else, as CSV, a workbook or JSON, needs one.
+poll CSV and group JSON, BLT and Pabulib files, and a table with the columns `proposal`, `voter`,
+`choice` and optionally `weight`, `time`, `quorum` and `outcome`. Anything else, as CSV, a workbook
+or JSON, needs one.
 
 A mapping is a TOML file whose values are the headings of columns:
   [ballots]    proposal, voter, choice, weight, time, time_of_day, decimals
@@ -33,6 +34,7 @@ A mapping is a TOML file whose values are the headings of columns:
                polls: true, or the proposals that choose among options
                separator, ranked: how a cell lists options, and whether their order counts
                agrees_with: a ballot is yes if its choice equals this column
+               all_yes: true if every row is a yes, as in a list of signatures
                for a wide table, only `voter` or `proposal`; every other column holds choices,
                unless `ignore` lists it or it does not fit `columns = \"Motion {}\"`
                keep: rows and columns with choices that look like attendance, amounts or results
@@ -47,6 +49,7 @@ A mapping is a TOML file whose values are the headings of columns:
   [rule]       the rule in force, with the keys of `folkmoot help recount`
   at the top   decimals, decimal_mark, time_format, snapshot_type
 In JSON, nested keys are joined by dots, and the keys of an object of objects are the column `key`.
+A path may lead into a list, whose items are then the rows: voter = \"castVotes.voter.id\".
 
 It writes proposals.csv, ballots.csv, problems.csv, rule.toml and manifest.toml, and holders.csv for
 a register.";

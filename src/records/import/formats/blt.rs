@@ -18,7 +18,7 @@ const MAX_COPIES: usize = 1_000_000;
 /// The voters of an import, up to which a file's weights may add ballots.
 const MAX_VOTERS: usize = 3_000_000;
 
-/// Texts after the title that some programs allow: a source and a comment.
+/// Quoted texts after the title that some programs allow: a source and a comment.
 const MAX_REMARKS: usize = 2;
 
 const CUT_OFF_HINT: &str = "the file seems to be cut off: export or download it again";
@@ -180,8 +180,13 @@ fn read_names(cursor: Cursor, n_candidates: usize) -> Result<Vec<String>, Proble
         let split = parts.flat_map(|(at, part)| if at % 2 == 1 { vec![part] } else { part.split_whitespace().collect() });
         names = Some(Vec::from_iter(split.map(tidy))).filter(|split| split.len() == n_candidates + 1).unwrap_or(names);
     }
-    if !(n_candidates + 1..=n_candidates + 1 + MAX_REMARKS).contains(&names.len()) {
-        let hint = if names.len() > n_candidates { "put each election into a file of its own" } else { CUT_OFF_HINT };
+    let has_stray_text = lines.iter().skip(n_candidates + 1).any(|remark| !remark.starts_with('"'));
+    if has_stray_text || !(n_candidates + 1..=n_candidates + 1 + MAX_REMARKS).contains(&names.len()) {
+        let hint = if names.len() > n_candidates {
+            "check the number in the first line, and put each election into a file of its own"
+        } else {
+            CUT_OFF_HINT
+        };
         let found = format!("{} lines after the ballots", names.len());
         return Err(invalid(cursor.file, &format!("{n_candidates} names and a title"), &found, hint));
     }

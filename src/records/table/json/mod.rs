@@ -50,6 +50,10 @@ const MAX_PREFIX: usize = 500;
 /// The different paths that the objects of one list may have.
 const MAX_COLUMNS: usize = 100_000;
 
+/// A key, which is copied only if it has escapes.
+#[derive(serde::Deserialize)]
+struct Key<'t>(#[serde(borrow)] Cow<'t, str>);
+
 /// The entries of an object, in the order of the file.
 struct Entries<'t>(Vec<(Cow<'t, str>, &'t RawValue)>);
 
@@ -65,8 +69,8 @@ impl<'t> Deserialize<'t> for Entries<'t> {
 
             fn visit_map<M: MapAccess<'t>>(self, mut map: M) -> Result<Entries<'t>, M::Error> {
                 let mut entries = Vec::with_capacity(8);
-                while let Some((key, value)) = map.next_entry::<&RawValue, &RawValue>()? {
-                    entries.push((text_of(key), value));
+                while let Some((Key(key), value)) = map.next_entry()? {
+                    entries.push((key, value));
                 }
                 Ok(Entries(entries))
             }
@@ -185,7 +189,7 @@ fn collect_list<'t>(mut items: Vec<&'t RawValue>, depth: usize, tables: &mut Vec
 fn flatten<'t>(object: &'t RawValue, path: &mut String, depth: usize, visit: &mut dyn FnMut(&str, &'t RawValue)) {
     let start = path.len();
     for (key, value) in entries(object).into_iter().filter(|(key, _)| depth == 0 || key.parse::<u64>().is_err()) {
-        path.push_str(&key);
+        path.push_str(key.trim());
         visit(path, value);
         if is_object(value) && depth < MAX_DEPTH && path.len() <= MAX_PREFIX {
             path.push('.');

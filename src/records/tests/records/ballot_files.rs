@@ -51,7 +51,7 @@ fn a_blt_file_that_is_cut_anywhere_or_names_no_candidate_is_refused() {
     for length in 0..ELECTION.trim_end().len() {
         assert!(try_import(&[("e.blt", &ELECTION[..length])]).is_err(), "{length}");
     }
-    for (from, to) in [("1 3 0", "1 5 0"), ("1=3 0", "1=3"), ("(b)", "(a)"), ("4 2", "4 0")] {
+    for (from, to) in [("1 3 0", "1 5 0"), ("1=3 0", "1=3"), ("(b)", "(a)"), ("4 2", "4 0"), ("\"Board\"", "Oak\nBoard")] {
         assert!(try_import(&[("e.blt", &ELECTION.replace(from, to))]).is_err(), "{to}");
     }
 }
