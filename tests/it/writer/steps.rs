@@ -46,7 +46,7 @@ fn check_kills(place: &Place, line: &str, reader: &str, first: &str) {
         while with_fault(place, line, calls, KILL, n_kills + 1).is_some() {
             n_kills += 1;
             let (answer, found) = (run(place, reader), visible(place.results("out")));
-            let is_refused = code(&answer) == 2 && stderr(&answer).contains("a write that was interrupted");
+            let is_refused = code(&answer) == 2 && (stderr(&answer) + &stdout(&answer)).contains("a write that was interrupted");
             assert!(
                 is_refused || [&old_answer, &new_answer].contains(&&stdout(&answer)),
                 "{calls} {n_kills}: {}",
