@@ -113,13 +113,14 @@ pub struct Scanner<'t> {
     line: usize,
     separator: u8,
     max_columns: usize,
+    max_cell_bytes: usize,
     unescaped_column: Option<usize>,
 }
 
 impl<'t> Scanner<'t> {
     /// Starts at the beginning of a text whose rows may have `max_columns` cells.
     pub fn new(text: &'t str, separator: u8, max_columns: usize) -> Scanner<'t> {
-        Scanner { text, at: 0, line: 1, separator, max_columns, unescaped_column: None }
+        Scanner { text, at: 0, line: 1, separator, max_columns, max_cell_bytes: MAX_CELL_BYTES, unescaped_column: None }
     }
 
     /// Returns a scanner that stops where a later one of the same text is.
@@ -130,6 +131,11 @@ impl<'t> Scanner<'t> {
     /// Says that the last column is free text whose own quotes are not doubled, and that every row starts with an address.
     pub fn set_unescaped_column(&mut self, column: usize) {
         self.unescaped_column = Some(column);
+    }
+
+    /// Lifts the limit on a cell, for a table that Folkmoot wrote.
+    pub fn allow_long_cells(&mut self) {
+        self.max_cell_bytes = usize::MAX;
     }
 
     /// Returns whether only blanks are left.
@@ -196,7 +202,7 @@ impl<'t> Scanner<'t> {
     }
 
     fn check_length(&self, n_bytes: usize) -> Result<(), Unreadable> {
-        if n_bytes > MAX_CELL_BYTES { Err(Unreadable::CellTooLong { line: self.line }) } else { Ok(()) }
+        if n_bytes > self.max_cell_bytes { Err(Unreadable::CellTooLong { line: self.line }) } else { Ok(()) }
     }
 
     fn end_of_cell(&self, from: usize) -> usize {

@@ -151,7 +151,12 @@ fn finish(
     let mut summary = ImportSummary { files, ..ImportSummary::default() };
     formats::finish_ledger(&mut draft, mapping, &mut summary)?;
     if draft.proposals.iter().all(|listed| listed.entries.is_empty()) {
-        let none = invalid(&name, "ballots", "none", "import the files of votes too; `folkmoot help import` lists the formats");
+        let named = Vec::from_iter(mapping.ballots.iter().flat_map(mapping::BallotColumns::headings));
+        let hint = match named[..] {
+            [] => "import the files of votes too; `folkmoot help import` lists the formats".to_owned(),
+            _ => format!("import the files of votes too, or correct `[ballots]`, which asks for `{}`", named.join("`, `")),
+        };
+        let none = invalid(&name, "ballots", "none", &hint);
         return Err(if skipped.is_empty() { none } else { Problems(skipped.into_iter().take(3).collect()) });
     }
     check_tables_found(&name, mapping, &draft, &mut skipped)?;

@@ -65,6 +65,13 @@ impl Content {
             return Err(crate::invalid(file, "a table or JSON", "a PDF document", "export CSV or JSON"));
         }
         let mut table = TableText::decode(bytes, file, score)?;
+        let mut lines = table.text.lines().map(str::trim).filter(|line| !line.is_empty());
+        if let (Some(first), Some(second)) = (lines.next(), lines.next())
+            && first.starts_with(['/', '#', '`'])
+            && (second.starts_with('{') || second.starts_with("[{") || second == "[")
+        {
+            return Err(crate::invalid(file, "JSON", "a comment or a code fence before it", "remove all that is not JSON"));
+        }
         notes.append(&mut table.notes);
         Ok(Content::Delimited(table))
     }
@@ -169,10 +176,12 @@ impl<'t> Table<'t> {
         self.notes.borrow_mut().push(Problem::of_file(self.file, message).hint(hint).warning());
     }
 
-    /// Returns the column that the user means by a name: in the same case if there is one, or else in any.
+    /// Returns the column that the user means by a name: as it is written if there is one, or else in any case and with any spaces.
     pub fn column(&self, name: &str) -> Option<usize> {
         let (name, position) = (name.trim(), |fits: &dyn Fn(&String) -> bool| self.columns.iter().position(fits));
-        position(&|column| column == name).or_else(|| position(&|column| column.to_lowercase() == name.to_lowercase()))
+        position(&|column| column == name)
+            .or_else(|| position(&|column| column.to_lowercase() == name.to_lowercase()))
+            .or_else(|| position(&|column| letters(column).eq(letters(name))).filter(|_| letters(name).next().is_some()))
     }
 
     /// Returns the column with the first of these names, each spelt as [`plain_name`] does.
@@ -203,6 +212,10 @@ impl<'t> Table<'t> {
 
     fn for_each_line(&self, section: &sections::Section, visit: Visitor) -> Result<(), Problems> {
         let (mut rows, mut cells, mut n_rows) = (section.rows.clone(), Cells::default(), 0);
+        if self.writer.get() == Writer::Record {
+            // One cell holds the labels of all options.
+            rows.scanner.allow_long_cells();
+        }
         while rows.read_row(&mut cells).map_err(|unreadable| unreadable.problem(self.file))? {
             let (line, is_short) = (cells.line(), cells.texts().len() < self.columns.len() && !section.source.is_workbook);
             if self.writer.get() != Writer::Record && self.skips(cells.padded(self.columns.len()), is_short) {
@@ -235,9 +248,13 @@ impl<'t> Table<'t> {
 
 /// Spells a heading in lower case, without `_`, spaces and the prefixes that tools put before an event's fields.
 pub fn plain_name(heading: &str) -> String {
-    let plain: String = heading.chars().filter(|c| !" _-".contains(*c)).flat_map(char::to_lowercase).collect();
+    let plain: String = letters(heading).filter(|c| *c != '-').collect();
     let unprefixed = ["args.", "returnvalues.", "node."].iter().find_map(|prefix| plain.strip_prefix(prefix));
     unprefixed.map(str::to_owned).unwrap_or(plain)
+}
+
+fn letters(heading: &str) -> impl Iterator<Item = char> {
+    heading.chars().filter(|c| !c.is_whitespace() && *c != '_').flat_map(char::to_lowercase)
 }
 
 /// Takes the cells of a row, and its line or position.

@@ -10,6 +10,8 @@ use folkmoot_model::table::{Cells, MAX_COLUMNS, Rows, Scanner, TableText, Unread
 /// The headings of the sections of a Loomio poll.
 const SECTIONS: [&str; 3] = ["poll", "poll_options", "votes"];
 
+const MAX_TITLE_ROWS: usize = 20;
+
 const CUT_OFF_HINT: &str = "the file seems to be cut off: export or download it again";
 
 /// One table of a text.
@@ -25,10 +27,10 @@ pub fn find<'t>(file: &str, source: &'t TableText, score: Score) -> Result<Vec<S
     let problem = |unreadable: Unreadable| Problems::from(unreadable.problem(file));
     let start = Scanner::new(&source.text, source.separator, MAX_COLUMNS);
     let (mut scanner, mut cells) = (start.clone(), Cells::default());
-    let is_heading = |cells: &Cells| matches!(cells.filled(), [only] if SECTIONS.contains(&only.as_str()));
     if !scanner.read_row(&mut cells).map_err(problem)? {
         return Err(invalid(file, "a table", "an empty file", "export or download it again"));
-    } else if !is_heading(&cells) {
+    }
+    let Some(mut scanner) = start_of_poll(start.clone()) else {
         let rows = Rows::find(start, score).map_err(problem)?;
         // A table of one's own may have such a title too.
         if cells.texts()[0].starts_with("Export for ") && !rows.header.filled().iter().any(|name| plain_name(name) == "voter") {
@@ -36,10 +38,10 @@ pub fn find<'t>(file: &str, source: &'t TableText, score: Score) -> Result<Vec<S
             return Err(invalid(file, "ballots with their choices", "Loomio's CSV export of a group, which has none", hint));
         }
         return Ok(vec![Section::new(rows, source)]);
-    }
+    };
     let (mut parts, mut start, mut end) = (Vec::new(), scanner.clone(), scanner.clone());
     while scanner.read_row(&mut cells).map_err(problem)? {
-        if is_heading(&cells) {
+        if SECTIONS.iter().any(|name| is_heading(&cells, name)) {
             parts.push(start.until(&end));
             start = scanner.clone();
         }
@@ -50,6 +52,23 @@ pub fn find<'t>(file: &str, source: &'t TableText, score: Score) -> Result<Vec<S
         return Err(invalid(file, "the sections `poll`, `poll_options` and `votes` of a Loomio poll", "fewer", CUT_OFF_HINT));
     }
     parts.into_iter().map(|part| Ok(Section::new(Rows::find(part, &|_| 0).map_err(problem)?, source))).collect()
+}
+
+fn is_heading(cells: &Cells, name: &str) -> bool {
+    matches!(cells.filled(), [only] if only.eq_ignore_ascii_case(name))
+}
+
+/// Returns where the first section of a Loomio poll starts, below any titles. `Poll` may also be the title of a table of ballots.
+fn start_of_poll(mut scanner: Scanner) -> Option<Scanner> {
+    let mut cells = Cells::default();
+    for _ in 0..MAX_TITLE_ROWS {
+        if scanner.read_row(&mut cells).ok()? && is_heading(&cells, SECTIONS[0]) {
+            scanner.clone().read_row(&mut cells).ok()?;
+            let has = |name: &str| cells.filled().iter().any(|cell| plain_name(cell) == name);
+            return (has("id") && (has("closedat") || has("voterscount") || has("title") && !has("voter"))).then_some(scanner);
+        }
+    }
+    None
 }
 
 impl<'t> Section<'t> {

@@ -10,8 +10,8 @@ use crate::import::draft::Draft;
 use crate::invalid;
 use crate::moment::Moment;
 use crate::record::{Method, Proposal};
-use csv::{ReaderBuilder, StringRecord};
 use folkmoot_model::scenario::Problems;
+use folkmoot_model::table::{Cells, MAX_COLUMNS, Scanner};
 use std::collections::{BTreeMap, BTreeSet};
 
 const SECTIONS: [&str; 3] = ["META", "PROJECTS", "VOTES"];
@@ -34,32 +34,33 @@ pub fn is_start(start: &str) -> bool {
 /// A row with the header of its section.
 struct Line<'l> {
     file: &'l str,
-    header: &'l StringRecord,
-    cells: &'l StringRecord,
+    header: &'l Cells,
+    cells: &'l Cells,
 }
 
 impl Line<'_> {
     fn text(&self, column: Option<usize>) -> &str {
-        column.and_then(|at| self.cells.get(at)).map(str::trim).filter(|text| *text != "None").unwrap_or_default()
+        column.and_then(|at| self.cells.texts().get(at)).map(String::as_str).filter(|text| *text != "None").unwrap_or_default()
     }
 
     fn error(&self, expected: &str, found: &str, hint: &str) -> Problems {
-        let line = self.cells.position().map_or(1, csv::Position::line);
+        let line = self.cells.line();
         invalid(&format!("{}:{line}", self.file), expected, found, hint)
     }
 
     fn amount(&self, column: Option<usize>) -> Result<Option<Amount>, Problems> {
         let (Some(at), text @ [_, ..]) = (column, self.text(column).as_bytes()) else { return Ok(None) };
         let text = String::from_utf8_lossy(text);
-        let wrong = || self.error(&format!("a number in the column `{}`", &self.header[at]), &format!("`{text}`"), NUMBER_HINT);
+        let wrong =
+            || self.error(&format!("a number in the column `{}`", self.header.texts()[at]), &format!("`{text}`"), NUMBER_HINT);
         number(&text).map(Some).ok_or_else(wrong)
     }
 
     fn check_width(&self) -> Result<(), Problems> {
-        let n_headings = self.header.iter().filter(|heading| !heading.trim().is_empty()).count();
-        if self.cells.len() < n_headings || self.cells.iter().skip(self.header.len()).any(|cell| !cell.is_empty()) {
+        let (n_headings, n_cells) = (self.header.filled().len(), self.cells.texts().len());
+        if n_cells < n_headings || self.cells.filled().len() > self.header.texts().len() {
             let hint = "the file may be cut off, or a cell with `;` lacks its quotes";
-            return Err(self.error(&format!("{n_headings} cells in this row"), &self.cells.len().to_string(), hint));
+            return Err(self.error(&format!("{n_headings} cells in this row"), &n_cells.to_string(), hint));
         }
         Ok(())
     }
@@ -115,7 +116,7 @@ impl Budget {
             "cumulative" | "scoring" => Some(VoteType::Points),
             _ => None,
         };
-        let find = |name: &str| line.cells.iter().position(|heading| heading.trim().eq_ignore_ascii_case(name));
+        let find = |name: &str| line.cells.texts().iter().position(|heading| heading.eq_ignore_ascii_case(name));
         self.columns = Columns {
             id: if section == 1 { find("project_id").or(Some(0)) } else { find("voter_id") },
             name: find("name"),
@@ -231,23 +232,21 @@ fn date(text: &str) -> Option<Moment> {
 }
 
 pub fn read(file: &str, text: &str, draft: &mut Draft) -> Result<(), Problems> {
-    let mut reader = ReaderBuilder::new().delimiter(b';').has_headers(false).flexible(true).from_reader(text.as_bytes());
-    let (mut budget, mut cells, mut header) = (Budget::default(), StringRecord::new(), StringRecord::new());
+    let mut scanner = Scanner::new(text, b';', MAX_COLUMNS);
+    let (mut budget, mut cells, mut header) = (Budget::default(), Cells::default(), Cells::default());
     let mut n_sections = 0;
-    // Text is valid UTF-8 and rows may have any length, so reading cannot fail.
-    while reader.read_record(&mut cells).unwrap_or(false) {
+    while scanner.read_row(&mut cells).map_err(|unreadable| unreadable.problem(file))? {
         let line = Line { file, header: &header, cells: &cells };
-        let is_alone = cells.iter().skip(1).all(|cell| cell.trim().is_empty());
+        let is_alone = cells.filled().len() == 1;
         let section = SECTIONS.iter().position(|name| is_alone && name.eq_ignore_ascii_case(line.text(Some(0))));
         match (section, n_sections) {
-            (Some(section), _) if section == n_sections => (n_sections, header) = (section + 1, StringRecord::new()),
+            (Some(section), _) if section == n_sections => (n_sections, header) = (section + 1, Cells::default()),
             (Some(section), _) => {
                 let (found, hint) = (format!("`{}` out of turn", SECTIONS[section]), "put each budget into a file of its own");
                 return Err(line.error("the sections `META`, `PROJECTS` and `VOTES`", &found, hint));
             }
-            _ if is_alone && line.text(Some(0)).is_empty() => {}
             (_, 0 | 1) => drop(budget.meta.insert(line.text(Some(0)).to_lowercase(), line.text(Some(1)).to_owned())),
-            _ if header.is_empty() => {
+            _ if header.texts().is_empty() => {
                 budget.read_header(n_sections - 1, &line)?;
                 header.clone_from(&cells);
             }
@@ -255,7 +254,7 @@ pub fn read(file: &str, text: &str, draft: &mut Draft) -> Result<(), Problems> {
             _ => budget.read_vote(&line)?,
         }
     }
-    if n_sections < SECTIONS.len() || header.is_empty() {
+    if n_sections < SECTIONS.len() || header.texts().is_empty() {
         return Err(invalid(file, "the section `VOTES`", "the end of the file", CUT_OFF_HINT));
     }
     budget.read_rule(file, draft)?;

@@ -37,7 +37,7 @@ pub fn read(
         {
             return Ok(());
         }
-        let mark = match row.text(choice) {
+        let mark = match row.code(choice) {
             "" if mapping.words.known("").is_none() => Mark::Known(blank),
             text if agrees_with.is_some()
                 && matches!(mapping.words.known(text), None | Some(Meaning::Cast(Answer::Yes | Answer::No))) =>

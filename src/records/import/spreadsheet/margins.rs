@@ -169,7 +169,8 @@ pub fn sort_columns<'t>(
 fn name_in<'h>(pattern: &str, heading: &'h str) -> Option<&'h str> {
     // Letters whose other case has another length stay as they are, so that positions hold in the heading too.
     let lower = |c: char| c.to_lowercase().next().filter(|lower| lower.len_utf8() == c.len_utf8()).unwrap_or(c);
-    let [pattern, folded] = [pattern, heading].map(|text| String::from_iter(text.chars().map(lower)));
+    let pattern = if heading.contains('\u{A0}') { pattern.to_owned() } else { pattern.replace('\u{A0}', " ") };
+    let [pattern, folded] = [&pattern, heading].map(|text| String::from_iter(text.chars().map(lower)));
     let (before, after) = pattern.split_once("{}")?;
     let rest = match before.rsplit_once('*') {
         Some((start, marker)) => folded.strip_prefix(start)?.rsplit_once(marker).filter(|_| !marker.is_empty())?.1,

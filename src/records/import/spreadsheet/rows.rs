@@ -98,7 +98,7 @@ impl<'t> RowReader<'t> {
     /// Returns whose ballot a row is, or `None` if it is anonymous. `own` is the heading of a wide table's column.
     pub fn voter(&self, row: &Row, own: &str, time: Option<Moment>, draft: &mut Draft) -> Result<Option<u32>, Problems> {
         let anonymous = &self.columns.anonymous;
-        let principal = row.text(self.on_behalf_of);
+        let principal = row.code(self.on_behalf_of);
         if anonymous.is_all() || self.voter.columns().any(|column| anonymous.contains(row.text(column))) {
             return Ok(None);
         } else if !is_among(&ONESELF, principal) {

@@ -107,7 +107,7 @@ impl Sheet<'_> {
         };
         let is_blank_absent = self.mapping.words.known("").is_none();
         for ((at, _), id) in self.named.iter().zip(&self.ids) {
-            let mark = match row.text(*at) {
+            let mark = match row.code(*at) {
                 "" if is_blank_absent => Mark::Known(Known::Absent),
                 text => Mark::Text(text.to_owned()),
             };

@@ -153,3 +153,39 @@ fn a_stray_quote_a_second_column_and_a_table_beyond_the_limits_are_refused() {
     let with_columns = |n: usize| refusal(&format!("proposal,voter,choice{0}\nRoof,Ash,yes{0}\n", ",".repeat(n - 3)));
     assert!(with_columns(16_384).is_empty() && with_columns(16_385).contains("16384 columns"));
 }
+
+#[test]
+fn a_record_with_long_labels_reopens() {
+    let labels = ["a", "b", "c"].map(|letter| format!("\"{}\"", letter.repeat(100_000))).join(",");
+    let proposal = format!(r#"[{{"id": "0x01", "type": "single-choice", "state": "closed", "choices": [{labels}]}}]"#);
+    let imported = import(&[("p.json", &proposal), ("0x01.csv", &format!("{REPORT}0xa,1,2,1700000000,h,\n"))]);
+    let folder = tempfile::tempdir().expect("a folder");
+    for (name, bytes) in imported.files().into_iter().filter(|(_, bytes)| !bytes.is_empty()) {
+        std::fs::write(folder.path().join(name), bytes).expect("it is writable");
+    }
+    assert!(Record::open(folder.path()).is_ok());
+}
+
+#[test]
+fn headings_may_have_other_spaces_and_a_missing_one_is_named() {
+    let imported = import(&[("v.csv", &table("weight", "3")), ("p.csv", "Proposal,Stated Yes\nRoof,4\n")]);
+    assert_eq!(imported.summary.incomplete, 1);
+    let wide =
+        |keys: &str| ballots(&[("v.csv", "Name,Shares,Motion 1\nAda,3,yes\n"), ("m.toml", &format!("[ballots]\n{keys}"))], 0);
+    assert_eq!(wide("voter = 'Name'\nweight = 'Shares'\ncolumns = 'Motion\u{A0}{}'"), "1");
+    assert!(wide("voter = 'Nme'\ncolumns = 'Motion {}'").contains("`Nme`"));
+    assert!(ballots(&[("v.json", "// exported\n[{\"voter\": 1}]")], 0).contains("a comment"));
+}
+
+#[test]
+fn a_loomio_export_may_have_a_title_or_ids_with_a_point() {
+    let poll = "Export\nPOLL\nid,closed_at\n5,2024-01-08\npoll_options\nid,name\nvotes\n\
+                id,poll_id,voter_id,reason_format,agree,disagree\n1,5.0,11.0,html,1.0,\n";
+    assert_eq!(rows(&import(&[("p.csv", poll)]), "ballots.csv"), ["5,11,yes,,"]);
+    assert_eq!(ballots(&[("v.csv", "poll\nid,proposal,voter,choice\n1,Roof,Ash,no\n")], 2), "no");
+    let group = r#"{"table": "polls", "record": {"id": 5.0, "poll_type": "proposal"}}
+        {"table": "poll_options", "record": {"id": 1.0, "poll_id": 5.0, "name": "agree"}}
+        {"table": "poll_options", "record": {"id": 2.0, "poll_id": 5.0, "name": "disagree"}}
+        {"table": "stances", "record": {"id": 1, "poll_id": 5, "participant_id": 11.0, "cast_at": "2024-01-02", "option_scores": {"2": 1}}}"#;
+    assert_eq!(rows(&import(&[("g.json", group)]), "ballots.csv"), ["5,11,no,,2024-01-02"]);
+}

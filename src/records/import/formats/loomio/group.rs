@@ -92,7 +92,8 @@ impl Group<'_> {
     }
 
     fn text<'r>(&self, row: &'r Row, field: &str) -> &'r str {
-        row.text(self.field(field))
+        let is_number = field.ends_with("id") || field == "priority";
+        if is_number { row.code(self.field(field)) } else { row.text(self.field(field)) }
     }
 
     fn has(&self, row: &Row, field: &str) -> bool {
