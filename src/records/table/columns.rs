@@ -22,6 +22,8 @@ pub struct Survey {
     has_fractions: OnceCell<bool>,
     has_one_zone: OnceCell<bool>,
     pub clock: OnceCell<Clock>,
+    /// Whether a cell such as `1.125` has turned out to be a fraction, so that the next ones need no examination.
+    pub has_decimal_point: Cell<bool>,
     /// Whether its note, and its warning, have been given.
     pub has_note: Cell<bool>,
     pub has_warning: Cell<bool>,

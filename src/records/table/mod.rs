@@ -16,7 +16,7 @@ pub use row::Row;
 
 use folkmoot_model::input::decode;
 use folkmoot_model::scenario::{Problem, Problems};
-use folkmoot_model::table::{Cells, DecimalMark, MAX_COLUMNS, TableText, Unreadable};
+use folkmoot_model::table::{Cells, DecimalMark, TableText};
 use std::cell::{Cell, OnceCell, RefCell};
 
 /// Rows of a table whose skipping is noted.
@@ -81,14 +81,13 @@ impl Content {
         match self {
             Content::Json(text) => {
                 let tables = json::find_tables(file, text)?.into_iter();
-                tables.map(|(columns, rows)| Table::new(file, columns, Body::Json(rows), notation)).collect()
+                Ok(tables.map(|(columns, rows)| Table::new(file, columns, Body::Json(rows), notation)).collect())
             }
             Content::Delimited(text) => {
                 let table = |section: sections::Section<'t>| {
                     Table::new(file, section.rows.header.filled().to_vec(), Body::Delimited(section), notation)
                 };
-                let mut tables: Vec<Table> =
-                    sections::find(file, text, score)?.into_iter().map(table).collect::<Result<_, _>>()?;
+                let mut tables: Vec<Table> = sections::find(file, text, score)?.into_iter().map(table).collect();
                 if let [table] = &mut tables[..] {
                     table.find_twins(score);
                 }
@@ -122,12 +121,9 @@ pub struct Table<'t> {
 }
 
 impl<'t> Table<'t> {
-    fn new(file: &'t str, columns: Vec<String>, body: Body<'t>, notation: Notation<'t>) -> Result<Table<'t>, Problems> {
-        if columns.len() > MAX_COLUMNS {
-            return Err(Unreadable::TooMany(MAX_COLUMNS, "columns").problem(file).into());
-        }
+    fn new(file: &'t str, columns: Vec<String>, body: Body<'t>, notation: Notation<'t>) -> Table<'t> {
         let is_label = |at: &usize| skipped::LABEL_COLUMNS.contains(&plain_name(&columns[*at]).as_str());
-        Ok(Table {
+        Table {
             label_columns: (0..columns.len()).filter(is_label).take(skipped::LABEL_COLUMNS.len()).collect(),
             surveys: columns.iter().map(|_| columns::Survey::default()).collect(),
             file,
@@ -139,7 +135,7 @@ impl<'t> Table<'t> {
             shared_mark: OnceCell::new(),
             shared_orders: OnceCell::new(),
             notes: RefCell::default(),
-        })
+        }
     }
 
     /// Finds the known headings that appear twice. Joined tables each bring an `id`.

@@ -45,18 +45,22 @@ impl Row<'_> {
     /// Reads a number of votes, given in units of `10^-decimals`.
     pub fn amount(&self, column: impl Into<Option<usize>>, decimals: u32) -> Result<Option<Amount>, Problems> {
         let Some((column, text)) = self.filled(column.into()) else { return Ok(None) };
-        if text.len() <= 12 && is_rounded_by_spreadsheet(text) {
+        if text.bytes().nth_back(2) == Some(b'+') && is_rounded_by_spreadsheet(text) {
             self.warn_of_rounding(column);
         }
         let may_be_thousands = text.len() <= 7 && text.len() > 4 && text.as_bytes()[text.len() - 4] == b'.';
-        if let Some(amount) = Amount::parse(text, decimals).filter(|_| !may_be_thousands) {
+        let has_point = &self.table.surveys[column].has_decimal_point;
+        let is_plain = !may_be_thousands || has_point.get() && !text.ends_with('0');
+        if let Some(amount) = Amount::parse(text, decimals).filter(|_| is_plain) {
             return Ok(Some(amount));
         }
         let not_a_number =
             || self.error(column, "a number of votes from 0", "correct the cell; an unknown amount is an empty cell");
         let figure = Figure::read(text).ok_or_else(not_a_number)?;
+        let is_ambiguous = matches!(figure, Figure::Two(..));
         let hint = "put `decimal_mark = \".\"` or `decimal_mark = \",\"` at the top of the mapping";
         let digits = self.table.digits(column, figure, text).ok_or_else(|| self.error(column, "an unambiguous number", hint))?;
+        has_point.set(has_point.get() || is_ambiguous && digits == text);
         let hint = "if the amounts are in a token's smallest unit, add `decimals = 18` to the mapping";
         let too_large = || self.error(column, "at most 10^18 votes", hint);
         Amount::parse(&digits, decimals)

@@ -19,6 +19,12 @@ impl Row<'_> {
     /// Reads a time. Contracts write 0 for one that has not come.
     pub fn moment(&self, column: impl Into<Option<usize>>) -> Result<Option<Moment>, Problems> {
         let Some((column, text)) = self.filled(column.into()).filter(|(_, text)| *text != "0") else { return Ok(None) };
+        // Most programs write RFC 3339, for which chrono has a faster parser.
+        if let (None, Ok(time)) = (self.table.notation.time_format, chrono::DateTime::parse_from_rfc3339(text))
+            && let Some(moment) = Moment::at(time.timestamp())
+        {
+            return Ok(Some(moment));
+        }
         let is_plain_number = self.table.notation.time_format.is_none() && text.bytes().all(|byte| byte.is_ascii_digit());
         let moment = if let Some(block) = text.strip_prefix("block ") {
             self.figure(column, block).and_then(Moment::of_block)

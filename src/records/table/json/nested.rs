@@ -90,12 +90,11 @@ impl<'t> Table<'t> {
             survey.columns.add(KEY_COLUMN);
         }
         let nesting = Nesting::find(self.file, survey, headings, paths)?;
-        let table = nesting.map(|nesting| {
+        Ok(nesting.map(|nesting| {
             let body = Body::Json(Rows { objects, key: rows.key.clone(), parent: None, nesting: Some(nesting) });
             let columns = headings.iter().map(|heading| heading.trim().to_owned()).collect();
             Table::new(self.file, columns, body, self.notation)
-        });
-        table.transpose()
+        }))
     }
 
     /// Suggests how a mapping reaches the list inside its objects that seems to hold ballots.
