@@ -2,6 +2,7 @@
 
 pub mod interrupted;
 
+use crate::workbook;
 use encoding_rs::{Encoding, UTF_16BE, UTF_16LE, WINDOWS_1252};
 use std::fs::File;
 use std::io::{self, ErrorKind, Read};
@@ -9,6 +10,9 @@ use std::path::Path;
 
 /// Bytes in a megabyte.
 const BYTES_PER_MB: u64 = 1_000_000;
+
+/// Bytes at the start of a file that show whether it is a workbook, which has a limit of its own.
+const SIGNATURE_BYTES: u64 = 4;
 
 /// Rows of a table of members or seats, not counting blank rows. All tables of one scenario share this limit.
 pub const MAX_ROWS: usize = 500_000;
@@ -74,8 +78,13 @@ impl Limit {
         if size > max {
             return Err(too_large(format!("{size} bytes")));
         }
-        let mut bytes = Vec::with_capacity(size as usize);
-        file.take(max + 1).read_to_end(&mut bytes)?;
+        let (mut bytes, mut file) = (Vec::new(), file.take(max + 1));
+        file.by_ref().take(SIGNATURE_BYTES).read_to_end(&mut bytes)?;
+        if size > workbook::MAX_FILE_BYTES as u64 && workbook::is_workbook(&bytes) {
+            return Err(io::Error::new(ErrorKind::FileTooLarge, workbook::too_large(size)));
+        }
+        bytes.reserve_exact((size as usize).saturating_sub(bytes.len()));
+        file.read_to_end(&mut bytes)?;
         if bytes.len() as u64 > max { Err(too_large("a longer one".to_owned())) } else { Ok(bytes) }
     }
 

@@ -305,3 +305,22 @@ fn exports_that_the_page_sends_become_a_record_and_a_scenario_or_nothing() {
     assert_eq!(server.post("open", &json!({ "record": "our-record" })).0, 200);
     server.message("editor", |editor| editor["file"] == "our-record-2.toml");
 }
+
+#[test]
+fn an_upload_has_the_limits_and_the_notes_of_an_import() {
+    use base64::prelude::{BASE64_STANDARD, Engine};
+    let server = Server::start();
+    let upload =
+        |bytes: &[u8]| server.post("import", &json!({ "files": [{ "name": "v", "content": BASE64_STANDARD.encode(bytes) }] }));
+    for (bytes, limit) in [
+        (include_bytes!("../tables/repeated.ods").to_vec(), "at most 5000000 cells"),
+        (format!("proposal,voter,choice\nRoof,{},yes\n", "x".repeat(200_001)).into(), "at most 200000 bytes"),
+        (format!("proposal,voter,choice{}\n", ",x".repeat(16_382)).into(), "at most 16384 columns"),
+    ] {
+        let (status, answer) = upload(&bytes);
+        assert!(status == 400 && answer["error"].as_str().unwrap().contains(limit), "{answer}");
+    }
+    let ballots = String::from_iter((0..12).map(|id| format!("{id},a,yes\n{id},b,no\n")));
+    let (status, answer) = upload(&[b"proposal,voter,choice\n0,Zo\xEB,yes\n", ballots.as_bytes()].concat());
+    assert!(status == 200 && answer["notice"].as_str().unwrap().contains("Windows-1252"), "{answer}");
+}

@@ -106,6 +106,61 @@ fn rows_columns_and_cells_of_a_table_are_limited() {
     }
 }
 
+fn write_sparse(place: &Place, name: &str, start: &str, size: u64) {
+    write(place, name, start);
+    File::options().write(true).open(place.path(name)).and_then(|file| file.set_len(size)).expect("the file can be written");
+}
+
+#[test]
+fn a_workbook_is_limited_in_every_command() {
+    let place = with_table();
+    let lines = ["check members.toml", "sweep points.toml", "power --file table.csv --quota 1", "import table.csv --out output"];
+    write(&place, "table.csv", include_bytes!("../tables/repeated.ods"));
+    for line in lines {
+        assert_rejected(&place, line, "expected a workbook of at most 5000000 cells");
+    }
+    write_sparse(&place, "table.csv", "PK\x03\x04", 900_000_000);
+    for line in lines {
+        assert_rejected(&place, line, "at most 32 MB, found 900000000 bytes");
+    }
+}
+
+#[test]
+fn exports_and_records_are_limited_in_every_command() {
+    let place = Place::new();
+    fs::create_dir(place.path("record")).expect("a folder can be made");
+    write(&place, "record/proposals.csv", "proposal,outcome\nRoof,passed\n");
+    let assert_all_reject = |message: &str| {
+        for line in ["import record/ballots.csv --out output", "recount record", "fit record --out ours.toml", "backtest record"]
+        {
+            assert_rejected(&place, line, message);
+        }
+    };
+    let header = "proposal,voter,choice,weight";
+    for (table, message) in [
+        (format!("{header}{}\n", ",x".repeat(16_381)), "at most 16384 columns"),
+        (format!("{header}\nRoof,Ash,yes,1000000000000000001\n"), "at most 10^18 votes"),
+        (repeated(100_001, |n| format!("{{\"k{n}\": 1}}")), "at most 100000 different keys"),
+    ] {
+        write(&place, "record/ballots.csv", table);
+        assert_all_reject(message);
+    }
+    write_sparse(&place, "record/ballots.csv", header, 1_000_000_001);
+    assert_all_reject("at most 1000 MB");
+    write(
+        &place,
+        "answers.csv",
+        format!("proposal,voter,choice\nName,v,1+2\n{}", repeated(1001, |n| format!("Name,v{n},w{n}\n"))),
+    );
+    assert_rejected(&place, "import answers.csv --out output", "1000");
+    let name = "x".repeat(200_001);
+    for table in [format!("{header}\nRoof,{name},yes,1\n"), format!(r#"[{{"proposal": 1, "voter": "{name}", "choice": "yes"}}]"#)]
+    {
+        write(&place, "export", table);
+        assert_rejected(&place, "import export --out output", "at most 200000 bytes");
+    }
+}
+
 #[test]
 fn only_the_first_fifty_errors_are_listed() {
     let place = with_table();

@@ -79,6 +79,7 @@ fn workbooks_and_other_encodings_are_read_as_they_are() {
     for (name, table) in [
         ("table.xlsx", &include_bytes!("../tables/members.xlsx")[..]),
         ("table.ods", include_bytes!("../tables/members.ods")),
+        ("stray.ods", include_bytes!("../tables/stray.ods")),
         ("table.csv", b"name;tokens\r\nZo\xEB;50000\r\nSoma;30000,125\r\nCy;25000\r\n"),
         ("table.txt", &utf16),
     ] {

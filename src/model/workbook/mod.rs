@@ -16,12 +16,14 @@ mod xls;
 mod xlsb;
 mod xlsx;
 
-use crate::input::MAX_CELL_BYTES;
+use crate::input::{MAX_CELL_BYTES, TooLarge};
 use crate::scenario::Problem;
+use crate::table::MAX_COLUMNS;
 use package::Package;
 use sheets::Sheets;
+pub use values::as_name;
 
-const MAX_FILE_BYTES: usize = 32_000_000;
+pub(crate) const MAX_FILE_BYTES: usize = 32_000_000;
 
 /// Bytes of all parts, unpacked.
 const MAX_UNPACKED_BYTES: u64 = 200_000_000;
@@ -32,8 +34,9 @@ const MAX_TEXT_BYTES: usize = 64_000_000;
 /// Cells of all sheets: the rows that are not blank, times the columns.
 const MAX_WORKBOOK_CELLS: usize = 5_000_000;
 
-const MAX_COLUMNS: usize = 16_384;
 const MAX_SHEETS: usize = 1_000;
+
+const TOO_LARGE_HINT: &str = "remove the sheets, rows and pictures that are not needed, or save the table as `CSV UTF-8`";
 
 const ZIP_SIGNATURE: &[u8] = b"PK\x03\x04";
 const XLS_SIGNATURE: &[u8] = &[0xD0, 0xCF, 0x11, 0xE0];
@@ -79,13 +82,14 @@ pub struct Workbook {
     pub sheets: Vec<Sheet>,
     /// The names of its hidden sheets, which are not read.
     pub hidden: Vec<String>,
+    /// The rows that are not blank times the columns, over all sheets.
+    pub n_cells: usize,
 }
 
 /// Why a workbook is not read.
 #[derive(Debug)]
 enum Refusal {
     Damaged,
-    File(usize),
     Unpacked,
     Text,
     Cells,
@@ -97,7 +101,7 @@ enum Refusal {
 impl Refusal {
     fn problem(self, shown: &str) -> Problem {
         let problem = |expected: &str, found: &str| Problem::of_file(shown, format!("expected {expected}, found {found}"));
-        let (limit, found) = match self {
+        let limit = match self {
             Refusal::Damaged => {
                 return problem("a workbook", "a file that is damaged, protected by a password or of another format")
                     .hint("save it from the spreadsheet as `.xlsx`, `.ods` or `CSV UTF-8`");
@@ -106,15 +110,13 @@ impl Refusal {
                 let found = format!("a longer one at {position} of the sheet `{sheet}`");
                 return problem(&format!("a cell of at most {MAX_CELL_BYTES} bytes"), &found).hint("shorten it");
             }
-            Refusal::File(size) => (format!("{} MB", MAX_FILE_BYTES / 1_000_000), format!("{size} bytes")),
-            Refusal::Unpacked => (format!("{} MB unpacked", MAX_UNPACKED_BYTES / 1_000_000), "more".to_owned()),
-            Refusal::Text => (format!("{} MB of text", MAX_TEXT_BYTES / 1_000_000), "more".to_owned()),
-            Refusal::Cells => (format!("{MAX_WORKBOOK_CELLS} cells"), "more".to_owned()),
-            Refusal::Columns => (format!("{MAX_COLUMNS} columns"), "more".to_owned()),
-            Refusal::Sheets => (format!("{MAX_SHEETS} sheets"), "more".to_owned()),
+            Refusal::Unpacked => format!("{} MB unpacked", MAX_UNPACKED_BYTES / 1_000_000),
+            Refusal::Text => format!("{} MB of text", MAX_TEXT_BYTES / 1_000_000),
+            Refusal::Cells => format!("{MAX_WORKBOOK_CELLS} cells"),
+            Refusal::Columns => format!("{MAX_COLUMNS} columns"),
+            Refusal::Sheets => format!("{MAX_SHEETS} sheets"),
         };
-        problem(&format!("a workbook of at most {limit}"), &found)
-            .hint("remove the sheets, rows and pictures that are not needed, or save the table as `CSV UTF-8`")
+        problem(&format!("a workbook of at most {limit}"), "more").hint(TOO_LARGE_HINT)
     }
 }
 
@@ -123,16 +125,23 @@ pub fn is_workbook(bytes: &[u8]) -> bool {
     bytes.starts_with(ZIP_SIGNATURE) || bytes.starts_with(XLS_SIGNATURE)
 }
 
+/// Describes a file of more than [`MAX_FILE_BYTES`].
+pub(crate) fn too_large(size: u64) -> TooLarge {
+    let expected = format!("a workbook of at most {} MB", MAX_FILE_BYTES / 1_000_000);
+    TooLarge { expected, found: format!("{size} bytes"), hint: TOO_LARGE_HINT }
+}
+
 /// Reads a workbook, which messages call `shown`.
 pub fn read(bytes: &[u8], shown: &str) -> Result<Workbook, Problem> {
+    if bytes.len() > MAX_FILE_BYTES {
+        return Err(Problem::of_file(shown, too_large(bytes.len() as u64).to_string()).hint(TOO_LARGE_HINT));
+    }
     read_sheets(bytes).map_err(|refusal| refusal.problem(shown))
 }
 
 fn read_sheets(bytes: &[u8]) -> Result<Workbook, Refusal> {
     let mut sheets = Sheets::default();
-    if bytes.len() > MAX_FILE_BYTES {
-        return Err(Refusal::File(bytes.len()));
-    } else if bytes.starts_with(XLS_SIGNATURE) {
+    if bytes.starts_with(XLS_SIGNATURE) {
         xls::read(bytes, &mut sheets)?;
         return Ok(sheets.workbook);
     }

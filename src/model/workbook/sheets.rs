@@ -33,8 +33,6 @@ pub(super) struct Sheets {
     cells: Vec<Cell>,
     texts: String,
     n_sheets: usize,
-    /// Cells of the complete sheets.
-    n_cells: usize,
     /// Bytes of text so far, with repeats and blanks.
     n_bytes: usize,
 }
@@ -91,7 +89,7 @@ impl Sheets {
     /// Checks that so many more cells and bytes fit the limits, and counts the bytes.
     fn admit(&mut self, n_cells: usize, n_bytes: usize) -> Result<(), Refusal> {
         self.n_bytes = self.n_bytes.saturating_add(n_bytes);
-        if n_cells.saturating_add(self.n_cells + self.cells.len()) > MAX_WORKBOOK_CELLS {
+        if n_cells.saturating_add(self.workbook.n_cells + self.cells.len()) > MAX_WORKBOOK_CELLS {
             return Err(Refusal::Cells);
         }
         if self.n_bytes > MAX_TEXT_BYTES { Err(Refusal::Text) } else { Ok(()) }
@@ -116,7 +114,7 @@ impl Sheets {
             return Err(Refusal::Columns);
         }
         self.admit(n_rows.saturating_mul(n_columns), last.position.row as usize)?;
-        self.n_cells += n_rows * n_columns;
+        self.workbook.n_cells += n_rows * n_columns;
         self.workbook.sheets.push(Sheet { name: self.name.clone(), text: to_csv(&cells, &texts), strays });
         Ok(())
     }

@@ -133,15 +133,20 @@ pub(super) fn append(cell: &mut String, text: &str) {
     *cell += (room..text.len()).find_map(|end| text.get(..end)).unwrap_or(text);
 }
 
-/// Writes a number with the 15 digits that spreadsheets show, and so that it has one meaning: `1.2340`, not `1.234`.
+/// Writes a number with the 15 digits that spreadsheets show, and so that it has one meaning: `1.234e0`, not `1.234`.
 fn format_number(number: f64) -> String {
     let text = format!("{number:.14e}").parse().unwrap_or(number).to_string();
     match text.trim_end_matches('0').len() {
         // The exponent shows that digits are lost, so that two long ids are not taken for one.
         12.. if number >= 1e15 => format!("{number:.14E}").replace('E', "E+"),
-        _ if matches!(Figure::read(&text), Some(Figure::Two(..))) => text + "0",
+        _ if matches!(Figure::read(&text), Some(Figure::Two(..))) => text + "e0",
         _ => text,
     }
+}
+
+/// Returns a cell as its sheet shows it, for use as a name: without the exponent that gives a number one meaning.
+pub fn as_name(cell: &str) -> &str {
+    cell.strip_suffix("e0").filter(|number| matches!(Figure::read(number), Some(Figure::Two(..)))).unwrap_or(cell)
 }
 
 /// Writes a number that the file has as text. A whole number keeps all its digits.

@@ -34,8 +34,11 @@ pub fn assemble(draft: &mut Draft, mapping: &Mapping, summary: &mut ImportSummar
         match readings::read(&mut listed, mapping, draft) {
             Ok(Meanings { readings, answers }) if problems.is_empty() => {
                 unweighted = unweighted.or_else(|| find_unweighted(&listed, &readings, draft));
+                draft.size.add_ballots(&listed, &readings, &draft.voters)?;
                 cast_ballots(&mut listed, &readings, mapping, draft, summary)?;
-                proposals.push(finish_proposal(listed, answers.as_deref()));
+                let proposal = finish_proposal(listed, answers.as_deref());
+                draft.size.add_options(&proposal)?;
+                proposals.push(proposal);
             }
             Ok(_) => {}
             Err(found) => problems.extend(found),

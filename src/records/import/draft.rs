@@ -115,6 +115,7 @@ pub struct Draft {
     /// What the mapping puts before the ids of the table that is being read.
     pub prefix: String,
     pub sources: Sources,
+    pub size: super::size::Size,
     pub voters: Vec<String>,
     voter_positions: BTreeMap<String, u32>,
     n_anonymous: usize,

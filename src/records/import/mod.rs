@@ -17,6 +17,7 @@ mod repeats;
 mod reused_ids;
 mod roll;
 mod sheets;
+mod size;
 mod source;
 mod spreadsheet;
 mod summary;
@@ -220,6 +221,7 @@ fn files_in(folder: &Path, depth: usize) -> Result<Vec<PathBuf>, Problems> {
 /// Adds a file to the draft. Returns why it is of no use, if it is readable but foreign.
 fn read_file(file: &str, bytes: Vec<u8>, mapping: &Mapping, draft: &mut Draft) -> Result<Option<Problem>, Problems> {
     draft.sources.begin(file);
+    draft.size.add_file(&bytes);
     let Some(bytes) = formats::read_text(file, bytes, draft)? else { return Ok(None) };
     let mapped = mapped_headings(mapping).concat();
     let score = |cell: &str| match mapped.iter().any(|heading| heading.to_lowercase() == cell.to_lowercase()) {

@@ -23,8 +23,10 @@ pub fn read(
     mapping: &Mapping,
     draft: &mut Draft,
 ) -> Result<Option<Problem>, Problems> {
-    let Workbook { sheets, hidden } = workbook::read(&bytes, file)?;
+    let workbook = workbook::read(&bytes, file)?;
     drop(bytes);
+    draft.size.add_workbook(file, &workbook)?;
+    let Workbook { sheets, hidden, .. } = workbook;
     let n_sheets = sheets.len();
     let scores: Vec<usize> = sheets.iter().map(|sheet| heading_score(sheet, score)).collect();
     let n_tables = scores.iter().filter(|score| **score > 0).count();

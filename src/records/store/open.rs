@@ -2,10 +2,11 @@
 
 use super::manifest::{self, Manifest};
 use super::{BALLOTS, HOLDERS, LEFT_OUT, PROBLEMS, PROPOSALS, RULE};
+use crate::amount::{Amount, PLACES};
 use crate::import::{Imported, import_stored};
 use crate::record::{Discrepancy, Proposal, Record};
 use crate::rule::Rules;
-use crate::table::{Content, Notation, Writer};
+use crate::table::{Content, Notation, Row, Writer};
 use crate::{invalid, settings};
 use folkmoot_model::input::Limit;
 use folkmoot_model::input::interrupted::{read_whole, wait_for_writer};
@@ -109,7 +110,7 @@ fn read_problems(path: &Path, proposals: &mut [Proposal]) -> Result<(), Problems
             let Some(proposal) = positions.get(row.text(id)).map(|at| &mut proposals[*at]) else { return Ok(()) };
             let is_unstored = |total: &&str| ["abstain", "weight", "ballots"].contains(total) || total.starts_with("option_");
             if let Some(total) = row.text(problem).strip_suffix("_differs").filter(is_unstored) {
-                let (stated, found) = (row.amount(stated, 0)?, row.amount(found, 0)?.unwrap_or_default());
+                let (stated, found) = (read_sum(row, stated)?, read_sum(row, found)?.unwrap_or_default());
                 proposal.discrepancies.retain(|known| known.total != total);
                 proposal.discrepancies.push(Discrepancy {
                     proposal: proposal.id.clone(),
@@ -124,4 +125,13 @@ fn read_problems(path: &Path, proposals: &mut [Proposal]) -> Result<(), Problems
         })?;
     }
     Ok(())
+}
+
+/// Reads a sum of weights, which may exceed the largest single weight.
+fn read_sum(row: &Row, column: Option<usize>) -> Result<Option<Amount>, Problems> {
+    row.amount(column, 0).or_else(|problems| {
+        let (whole, fraction) = row.text(column).split_once('.').unwrap_or((row.text(column), ""));
+        let digits = format!("{whole}{fraction:0<width$}", width = PLACES as usize);
+        digits.parse().map(|units| Some(Amount(units))).map_err(|_| problems)
+    })
 }

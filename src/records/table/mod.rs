@@ -85,7 +85,8 @@ impl Content {
             }
             Content::Delimited(text) => {
                 let table = |section: sections::Section<'t>| {
-                    Table::new(file, section.rows.header.filled().to_vec(), Body::Delimited(section), notation)
+                    let columns = section.rows.header.filled().iter().map(|cell| section.as_name(cell).to_owned()).collect();
+                    Table::new(file, columns, Body::Delimited(section), notation)
                 };
                 let mut tables: Vec<Table> = sections::find(file, text, score)?.into_iter().map(table).collect();
                 if let [table] = &mut tables[..] {

@@ -23,12 +23,17 @@ impl Row<'_> {
     pub fn code(&self, column: impl Into<Option<usize>>) -> &str {
         let Some(column) = column.into() else { return "" };
         let is_whole = |_: &&str| self.table.writer.get() != Writer::Record && !self.table.has_fractions(column);
-        whole(self.text(column)).filter(is_whole).unwrap_or(self.text(column))
+        let cell = match &self.table.body {
+            Body::Delimited(section) => section.as_name(self.text(column)),
+            Body::Json(_) => self.text(column),
+        };
+        whole(cell).filter(is_whole).unwrap_or(cell)
     }
 
     /// Returns a [`Row::code`] that must not be empty; `what` is the thing that it names.
     pub fn name(&self, column: usize, what: &str) -> Result<&str, Problems> {
-        if self.text(column).contains("E+") && self.text(column).parse::<f64>().is_ok() {
+        let is_rounded = self.text(column).contains("E+") && self.text(column).parse::<f64>().is_ok();
+        if is_rounded && self.table.writer.get() != Writer::Record {
             return Err(self.error(column, what, "a spreadsheet has rounded a long id: import the original export"));
         } else if self.text(column).len() > MAX_CELL_BYTES {
             return Err(crate::invalid(

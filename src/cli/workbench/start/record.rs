@@ -6,11 +6,14 @@ use crate::cli::workbench::folder;
 use crate::cli::workbench::rejection::Rejection;
 use crate::folder::{Existing, WRITTEN, Writer, written_list};
 use crate::records::{Fit, FitOptions, Record, fit, import_contents};
-use crate::scenario::Problems;
+use crate::scenario::{Problem, Problems, Severity};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use serde::Deserialize;
 use std::fs;
 use std::path::{Path, PathBuf};
+
+/// Notes and warnings of an import that the page shows.
+const MAX_REMARKS: usize = 3;
 
 /// A file that the user has chosen.
 #[derive(Deserialize)]
@@ -55,7 +58,17 @@ pub fn from_uploads(uploads: Vec<Upload>, threads: usize) -> Result<Started, Rej
         n => format!(" Ballots dropped: {n}; see {stem}/problems.csv."),
     };
     let rule = if summary.is_rule_assumed { " The voting rule is assumed: check it." } else { "" };
-    Ok((save(&fitted, &stem, imported.files())?, notice(&fitted, &(dropped + rule))))
+    Ok((save(&fitted, &stem, imported.files())?, notice(&fitted, &(dropped + rule + &remarks(&imported.notes)))))
+}
+
+/// Returns what an import has skipped or assumed as sentences, the warnings first.
+fn remarks(notes: &[Problem]) -> String {
+    let mut notes = Vec::from_iter(notes);
+    notes.sort_by_key(|note| note.severity != Severity::Warning);
+    let sentences =
+        notes.iter().take(MAX_REMARKS).map(|note| format!(" {}: {}.", crate::text::capital(&note.file), note.message));
+    let more = (notes.len() > MAX_REMARKS).then(|| " The command folkmoot import lists more.".to_owned());
+    sentences.chain(more).collect()
 }
 
 /// Names the file and row of the first problem, which the page cannot show otherwise.

@@ -159,7 +159,9 @@ impl Register {
 
     /// The name that stands there, on one line.
     pub fn name(&self, row: usize, column: usize) -> String {
-        self.text(row, column).split_whitespace().collect::<Vec<_>>().join(" ")
+        let cell = self.text(row, column);
+        let name = if self.is_workbook { crate::workbook::as_name(cell) } else { cell };
+        name.split_whitespace().collect::<Vec<_>>().join(" ")
     }
 
     /// Where it says so.

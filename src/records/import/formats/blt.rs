@@ -10,6 +10,7 @@ use crate::import::draft::Draft;
 use crate::invalid;
 use crate::record::{Method, PollTerms, Proposal};
 use folkmoot_model::scenario::Problems;
+use folkmoot_model::table::is_blank;
 use std::collections::BTreeSet;
 
 /// The ballots that a file's weights may add to its lines. A few bytes can ask for any number.
@@ -208,7 +209,8 @@ pub fn read(file: &str, text: &str, draft: &mut Draft) -> Result<(), Problems> {
     let mut election = Election { n_candidates, ..Election::default() };
     election.read_ballots(&mut cursor)?;
     let mut options = read_names(cursor, n_candidates as usize)?;
-    let id = options.pop().filter(|title| !title.is_empty()).unwrap_or_else(|| super::anonymous::stem(file).to_owned());
+    let title = options.pop().map(|title| title.trim_matches(is_blank).to_owned());
+    let id = title.filter(|title| !title.is_empty()).unwrap_or_else(|| super::anonymous::stem(file).to_owned());
     for (name, number) in options.iter_mut().zip(1_u32..).filter(|(name, _)| name.is_empty()) {
         *name = number.to_string();
     }

@@ -4,6 +4,7 @@ mod nested;
 
 use super::{Body, Table, Visitor};
 use folkmoot_model::scenario::Problems;
+use folkmoot_model::table::is_blank;
 use serde::de::{Deserialize, Deserializer, MapAccess};
 use serde_json::value::RawValue;
 use std::borrow::Cow;
@@ -100,8 +101,8 @@ fn text_of(value: &RawValue) -> Cow<'_, str> {
     match value.get() {
         "null" => "".into(),
         text if !text.starts_with('"') => text.into(),
-        text if !text.contains('\\') => text[1..text.len() - 1].trim().into(),
-        text => serde_json::from_str::<String>(text).unwrap_or_default().trim().to_owned().into(),
+        text if !text.contains('\\') => text[1..text.len() - 1].trim_matches(is_blank).into(),
+        text => serde_json::from_str::<String>(text).unwrap_or_default().trim_matches(is_blank).to_owned().into(),
     }
 }
 

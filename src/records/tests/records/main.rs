@@ -2,9 +2,11 @@
 
 mod ballot_files;
 mod fit;
+mod fuzz;
 mod governor;
 mod home_made;
 mod identity;
+mod limits;
 mod loomio;
 mod nested;
 mod polls;

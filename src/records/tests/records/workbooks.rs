@@ -34,6 +34,18 @@ fn the_later_ballot_of_a_day_counts_in_every_format() {
 }
 
 #[test]
+fn a_number_with_three_decimals_stays_as_an_amount_an_id_and_a_heading() {
+    let long = ("proposal,voter,choice,weight\n4.101,1.125,yes,1.125", "decimal_mark = ','");
+    let wide = ("Name,Shares,4.101\n1.125,1.125,yes", "ballots = { voter = 'Name', weight = 'Shares' }");
+    for (table, mapping) in [long, wide] {
+        for (name, bytes) in in_every_format(&[("Votes", cells(table))]) {
+            let imported = import_contents(vec![(name.to_owned(), bytes), ("map.toml".to_owned(), mapping.into())]).expect(name);
+            assert_eq!(rows(&imported, "ballots.csv"), ["4.101,1.125,yes,1.125,"], "{name}");
+        }
+    }
+}
+
+#[test]
 fn a_value_has_the_same_text_in_every_format() {
     for (value, expected) in [
         (Value::Date(46_082.0, "2026-03-01"), "2026-03-01"),
@@ -112,7 +124,7 @@ fn what_may_belong_to_the_table_is_no_stray_cell() {
         format!("Members{gap}tokens\n5\n7"),
     ] {
         for (name, bytes) in in_every_format(&[("Sheet", cells(&table))]) {
-            assert_eq!(text(&bytes).replace("1.1250", "1.125"), table, "{name}");
+            assert_eq!(text(&bytes).replace("1.125e0", "1.125"), table, "{name}");
         }
     }
 }
