@@ -7,6 +7,7 @@ use encoding_rs::{UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
 use folkmoot_model::input::interrupted::read_whole;
 use folkmoot_model::input::{Limit, read_toml};
 use std::fs;
+use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
 /// A scenario file as it was read.
@@ -36,11 +37,12 @@ impl TextFile {
     /// When the file is read-only or cannot be written. It is then unchanged.
     pub fn write_if_unchanged(&mut self, text: &str, seen: Option<&[u8]>) -> Result<bool, Error> {
         let target = self.path.canonicalize().unwrap_or_else(|_| self.path.clone());
-        if fs::metadata(&target).is_ok_and(|found| found.permissions().readonly()) {
-            return Err(refusal(&self.path, "a read-only file", "a file that may be changed", "allow writing, or edit a copy"));
-        }
         if fs::metadata(&target).is_ok_and(|found| !found.is_file()) {
             return Err(refusal(&self.path, "a folder, pipe or device", "a file that may be changed", "edit a copy"));
+        }
+        // Renaming needs no right to write the file, so ask the system whether this user has it.
+        if fs::File::options().write(true).open(&target).is_err_and(|error| error.kind() == ErrorKind::PermissionDenied) {
+            return Err(refusal(&self.path, "a read-only file", "a file that may be changed", "allow writing, or edit a copy"));
         }
         let (folder, name) = folder_and_name(&target);
         let mut writer = Writer::create(folder)?;

@@ -2,9 +2,10 @@
 
 use crate::amount::Amount;
 use crate::ballot::{Answer, Ballot, Choice};
+use crate::method::Method;
 use crate::moment::Moment;
 use crate::rule::Rules;
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 
 /// An organisation's past votes.
 #[derive(Clone, Debug)]
@@ -83,36 +84,6 @@ pub(crate) struct PollTerms {
     pub min_score: Option<Amount>,
 }
 
-/// A way to count a poll.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
-#[serde(rename_all = "snake_case")]
-pub(crate) enum Method {
-    /// Adds approvals, points or shares; a ranking counts for its first preference.
-    Sum,
-    /// Snapshot's: adds square roots.
-    Quadratic,
-    /// Snapshot's instant run-off.
-    RunOff,
-    /// Snapshot's, which breaks ties by mean support.
-    Copeland,
-    /// Snapshot's before July 2026.
-    CopelandWithTies,
-    /// Of `n` options, the first preference gets `n` points.
-    Borda,
-    /// The Scottish single transferable vote.
-    Stv,
-    /// The single transferable vote by Meek's method.
-    Meek,
-    /// Funds the options with the most votes while they fit the budget.
-    Greedy,
-    /// The method of equal shares.
-    EqualShares,
-    /// Like `Greedy`, but stops at the first option that does not fit.
-    GreedyNoSkip,
-    /// Equal shares, with one more unit of money for each vote until the winners would exceed the budget.
-    EqualSharesAdd1,
-}
-
 /// What the name of an anonymous ballot starts with. Such a name stands for one ballot, not for a member.
 pub(crate) const ANONYMOUS: &str = "anonymous ";
 
@@ -185,7 +156,6 @@ impl Record {
     /// Refuses rules that name something which the record lacks.
     pub(crate) fn check(&self, rules: &Rules) -> Result<(), folkmoot_model::scenario::Problems> {
         let kinds = self.proposals.iter().map(|proposal| proposal.kind.as_str()).collect();
-        rules.check_polls(&self.proposals)?;
         rules.check(&kinds, self.proposals.iter().any(|proposal| proposal.quorum.is_some()))
     }
 

@@ -93,3 +93,11 @@ fn a_scenario_that_may_not_be_read_is_said_to_be_so() {
     let output = user.folkmoot(&["run", "small.toml"]);
     assert!(code(&output) == 2 && stderr(&output).contains("found one without read permission"), "{}", stderr(&output));
 }
+
+#[test]
+fn a_read_only_scenario_is_not_edited() {
+    let user = User::new();
+    user.owns("small.toml", 0o400);
+    let output = user.folkmoot(&["edit", "small.toml", "--set", "horizon=30 days"]);
+    assert!(code(&output) == 2 && stderr(&output).contains("a read-only file"), "{}", stderr(&output));
+}

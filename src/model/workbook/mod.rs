@@ -17,7 +17,7 @@ mod xlsb;
 mod xlsx;
 
 use crate::input::{MAX_CELL_BYTES, TooLarge};
-use crate::scenario::Problem;
+use crate::scenario::{Problem, Problems};
 use crate::table::MAX_COLUMNS;
 use package::Package;
 use sheets::Sheets;
@@ -132,11 +132,11 @@ pub(crate) fn too_large(size: u64) -> TooLarge {
 }
 
 /// Reads a workbook, which messages call `shown`.
-pub fn read(bytes: &[u8], shown: &str) -> Result<Workbook, Problem> {
+pub fn read(bytes: &[u8], shown: &str) -> Result<Workbook, Problems> {
     if bytes.len() > MAX_FILE_BYTES {
-        return Err(Problem::of_file(shown, too_large(bytes.len() as u64).to_string()).hint(TOO_LARGE_HINT));
+        return Err(Problem::of_file(shown, too_large(bytes.len() as u64).to_string()).hint(TOO_LARGE_HINT).into());
     }
-    read_sheets(bytes).map_err(|refusal| refusal.problem(shown))
+    read_sheets(bytes).map_err(|refusal| refusal.problem(shown).into())
 }
 
 fn read_sheets(bytes: &[u8]) -> Result<Workbook, Refusal> {

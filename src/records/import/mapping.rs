@@ -2,7 +2,7 @@
 
 use super::key::{Key, OWN};
 pub use super::values::{Condition, Selection, Setting, Words, is_same_value};
-use crate::record::Method;
+use crate::method::Method;
 use crate::rule::Keys;
 use crate::settings;
 use folkmoot_model::scenario::{Document, Problems};

@@ -20,6 +20,7 @@ mod sheets;
 mod size;
 mod source;
 mod spreadsheet;
+pub(crate) mod stored;
 mod summary;
 mod values;
 mod words;
@@ -27,9 +28,9 @@ mod words;
 pub(crate) use summary::Dropped;
 pub use summary::{DifferingResult, ImportSummary};
 
+use crate::folder::{decimal_mark, is_stored};
 use crate::record::Record;
 use crate::rule::{Counts, Rules};
-use crate::store::{self, StoredPoll};
 use crate::table::{Content, Notation, Table, Writer, plain_name};
 use crate::{invalid, settings};
 use draft::Draft;
@@ -63,9 +64,9 @@ pub struct Imported {
 /// format that is only found in a folder is skipped with a note.
 pub fn import(paths: &[PathBuf], mapping: Option<&Path>) -> Result<Imported, Problems> {
     if let ([folder], None) = (paths, mapping)
-        && store::is_stored(folder)
+        && is_stored(folder)
     {
-        return store::read(folder).map(checked);
+        return stored::read(folder).map(checked);
     }
     let load =
         |path: &Path| Mapping::parse(&path.display().to_string(), &settings::read_text(path, "check the path of the mapping")?);
@@ -83,26 +84,6 @@ pub fn import(paths: &[PathBuf], mapping: Option<&Path>) -> Result<Imported, Pro
     }
     finish(paths.first().map_or_else(String::new, |path| path.display().to_string()), draft, &mapping, n_files, skipped)
         .map(checked)
-}
-
-/// Reads the tables of a record. `polls`: those of its manifest, if it has one.
-pub(crate) fn import_stored(tables: &[PathBuf], polls: Option<Vec<StoredPoll>>) -> Result<Imported, Problems> {
-    let (mapping, mut draft) = (Mapping { is_stored: true, ..Mapping::default() }, Draft::default());
-    for file in tables {
-        let bytes = Limit::RECORD.read(file).map_err(|error| settings::cannot_read(file, &error, "check the path"))?;
-        read_file(&file.display().to_string(), bytes, &mapping, &mut draft)?.map_or(Ok(()), Err)?;
-    }
-    draft.proposals.iter_mut().for_each(|listed| listed.is_decision = polls.is_some());
-    for poll in polls.into_iter().flatten() {
-        match draft.existing(&poll.proposal) {
-            Some(listed) => poll.describe(&mut listed.proposal),
-            None => {
-                let message = format!("the tables lack the poll `{}`", poll.proposal);
-                draft.warn(Record::MANIFEST, &message, "if you have renamed or removed it, do so in the manifest too");
-            }
-        }
-    }
-    finish(tables[0].display().to_string(), draft, &mapping, tables.len(), Vec::new())
 }
 
 /// Compares the stated outcomes and winners with the count, and warns of all that differs or is left out.
@@ -170,6 +151,7 @@ fn finish(
     let record = Record { name, proposals, voters: draft.voters, holders: draft.holders.into_iter().collect(), rules };
     (summary.formats, summary.is_rule_assumed) = (draft.formats.into_iter().collect(), mapping.rule.is_none());
     record.check(&record.rules)?;
+    crate::polls::check_rules(&record.rules, &record.proposals)?;
     summary.replaced += draft.n_superseded;
     summary.describe(&record);
     if let Some(first) = skipped.first() {
@@ -228,7 +210,7 @@ fn read_file(file: &str, bytes: Vec<u8>, mapping: &Mapping, draft: &mut Draft) -
         true => 10,
         false => usize::from(cell.len() < 20 && formats::HEADINGS.contains(&plain_name(cell).as_str())),
     };
-    let decimal_mark = if mapping.is_stored { store::decimal_mark(&bytes) } else { mapping.decimal_mark };
+    let decimal_mark = if mapping.is_stored { decimal_mark(&bytes) } else { mapping.decimal_mark };
     let notation = Notation { decimal_mark, time_format: mapping.time_format.as_deref() };
     if folkmoot_model::workbook::is_workbook(&bytes) {
         return sheets::read(file, bytes, &score, notation, mapping, draft);

@@ -2,7 +2,8 @@
 
 use super::scores::Ballots;
 use crate::amount::Amount;
-use crate::record::{Method, PollTerms};
+use crate::method::Method;
+use crate::record::PollTerms;
 use folkmoot_base::rules::round::{Request, Round, Sharing, Table};
 use folkmoot_base::rules::weight::{Basis, Curve};
 use folkmoot_base::rules::{Count, Side};

@@ -6,8 +6,11 @@ mod scores;
 
 use crate::amount::Amount;
 use crate::ballot::Choice;
-use crate::record::{Method, PollTerms, Proposal};
-use crate::rule::{Keys, Ranked};
+use crate::invalid;
+use crate::method::Method;
+use crate::record::{PollTerms, Proposal};
+use crate::rule::{Keys, Ranked, Rules};
+use folkmoot_model::scenario::Problems;
 use scores::Ballots;
 use std::cmp::Reverse;
 
@@ -42,28 +45,6 @@ impl Method {
             }
         }
     }
-
-    /// Returns the polls that it fits, and what it does with them.
-    pub fn description(self) -> (&'static str, &'static str) {
-        match self {
-            Method::Sum => ("polls", "add up their votes, with a ranking's for its first preference"),
-            Method::Quadratic => ("polls with split ballots", "add the square roots of the shares"),
-            Method::RunOff => ("ranked polls", "are counted by instant run-off"),
-            Method::Copeland => ("ranked polls", "are counted by Copeland's method, with ties broken by mean support"),
-            Method::CopelandWithTies => ("ranked polls", "are counted by Copeland's method, without a tie-break"),
-            Method::Borda => ("ranked polls", "are decided by the Borda count"),
-            Method::Stv => ("ranked polls", "are counted by the Scottish single transferable vote"),
-            Method::Meek => ("ranked polls", "are counted by the single transferable vote, with Meek's method"),
-            Method::Greedy => ("polls with a budget", "fund the options with the most votes, skipping those that no longer fit"),
-            Method::EqualShares => ("polls with a budget", "are decided by the method of equal shares"),
-            Method::GreedyNoSkip => {
-                ("polls with a budget", "fund the options with the most votes, up to the first that does not fit")
-            }
-            Method::EqualSharesAdd1 => {
-                ("polls with a budget", "are decided by equal shares, which are raised until the budget is used")
-            }
-        }
-    }
 }
 
 fn is_ranked(proposal: &Proposal) -> bool {
@@ -84,6 +65,23 @@ pub fn own_method(proposal: &Proposal) -> Method {
         _ if is_ranked(proposal) => Method::RunOff,
         _ => Method::Sum,
     })
+}
+
+/// Refuses a `method`, `seats` or `budget` that bears on none of the proposals.
+pub fn check_rules(rules: &Rules, proposals: &[Proposal]) -> Result<(), Problems> {
+    let polls = || proposals.iter().filter(|proposal| proposal.is_poll);
+    for keys in rules.all() {
+        let needs = [
+            keys.method.map(|method| ("method", method)),
+            keys.seats.map(|_| ("seats", Method::Sum)),
+            keys.budget.map(|_| ("budget", Method::Greedy)),
+        ];
+        if let Some((key, method)) = needs.into_iter().flatten().find(|(_, method)| !polls().any(|poll| method.fits(poll))) {
+            let expected = format!("{} in the record, for `{key}`", method.description().0);
+            return Err(invalid(&rules.name, &expected, "none", &format!("remove `{key}`, or choose another")));
+        }
+    }
+    Ok(())
 }
 
 /// Returns a poll's terms with what a rule changes in them.

@@ -2,7 +2,8 @@
 
 use crate::amount::{Amount, PER_WEIGHT};
 use crate::ballot::Choice;
-use crate::record::{Method, Proposal};
+use crate::method::Method;
+use crate::record::Proposal;
 use folkmoot_base::math;
 use folkmoot_base::rules::tally::snapshot::last_round;
 use folkmoot_base::rules::tally::stv;

@@ -10,11 +10,11 @@ const BUDGET: &str = "META\nkey;value\nnum_votes;5\nbudget;100\nvote_type;approv
     91;77;x,y\n92;77;y,x\n93;77;x,y\n94;77;x\n95;77;z\n";
 
 fn poll(imported: &Imported) -> Poll {
-    recount(&imported.record, None, true).unwrap().polls.remove(0)
+    recount(&imported.record, None, true).expect("the test's input is valid").polls.remove(0)
 }
 
 fn choices(imported: &Imported) -> Vec<String> {
-    rows(imported, "ballots.csv").iter().map(|row| row.split(',').nth(2).unwrap().to_owned()).collect()
+    rows(imported, "ballots.csv").iter().map(|row| row.split(',').nth(2).expect("the test's input is valid").to_owned()).collect()
 }
 
 #[test]

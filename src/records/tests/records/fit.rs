@@ -21,10 +21,10 @@ fn ballots(weights: Option<[u32; 3]>) -> String {
 
 /// Fits files, and checks that the scenario loads with the members that the fit reports, and its proposer.
 fn fitted(files: &[(&str, &str)]) -> Fit {
-    let fitted = fit(&import(files).record, "voters.csv", &OPTIONS).unwrap();
-    let folder = tempfile::tempdir().unwrap();
-    std::fs::write(folder.path().join("voters.csv"), &fitted.voter_table).unwrap();
-    std::fs::write(folder.path().join("ours.toml"), &fitted.scenario).unwrap();
+    let fitted = fit(&import(files).record, "voters.csv", &OPTIONS).expect("the test's input is valid");
+    let folder = tempfile::tempdir().expect("a folder can be made");
+    std::fs::write(folder.path().join("voters.csv"), &fitted.voter_table).expect("the file can be written");
+    std::fs::write(folder.path().join("ours.toml"), &fitted.scenario).expect("the file can be written");
     let (scenario, _) = Scenario::load_with(folder.path().join("ours.toml"), &[]).unwrap_or_else(|problems| panic!("{problems}"));
     assert_eq!(scenario.groups.iter().map(|group| group.count as usize).sum::<usize>(), fitted.members + 1);
     fitted
@@ -132,7 +132,7 @@ fn steady(voter: u32) -> f64 {
 }
 
 fn backtested(files: &[(&str, &str)]) -> Backtest {
-    backtest(&import(files).record, &FitOptions { draws: Some(600), ..OPTIONS }).unwrap()
+    backtest(&import(files).record, &FitOptions { draws: Some(600), ..OPTIONS }).expect("the test's input is valid")
 }
 
 #[test]

@@ -7,7 +7,7 @@ const VOTES: &str = "block_number,log_index,voter,proposal_id,support,weight,par
 const CREATED: &str = "proposal_id,proposer,voting_module,proposal_data,start_block,end_block\n";
 
 fn count(imported: &Imported) -> Recount {
-    recount(&imported.record, None, false).unwrap()
+    recount(&imported.record, None, false).expect("the test's input is valid")
 }
 
 /// Returns each decision's id, yes, no and abstain.

@@ -11,7 +11,8 @@ const ARAGON: &str = r#"{"data": {"votes": [
      "id": "3", "startDate": "1700000002", "votingPower": "9e18", "yea": "2e18", "nay": "0"}]}}"#;
 
 fn example(name: &str) -> String {
-    std::fs::read_to_string(format!("{}/../../tests/records/mappings/{name}.toml", env!("CARGO_MANIFEST_DIR"))).unwrap()
+    std::fs::read_to_string(format!("{}/../../tests/records/mappings/{name}.toml", env!("CARGO_MANIFEST_DIR")))
+        .expect("the test's input is valid")
 }
 
 #[test]

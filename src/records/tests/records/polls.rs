@@ -8,10 +8,11 @@ fn count(ballots: &[(&str, &str)], terms: &str, rule: &str) -> Result<Poll, Stri
     let lines = ballots.iter().zip(1..).map(|((weight, choice), voter)| format!("p,v{voter},{choice},{weight}\n"));
     let folder = store(&import(&[("votes.csv", &format!("proposal,voter,choice,weight\n{}", lines.collect::<String>()))]));
     let (manifest, rule_file) = (folder.path().join(Record::MANIFEST), folder.path().join("new.toml"));
-    std::fs::write(&manifest, std::fs::read_to_string(&manifest).unwrap() + terms).unwrap();
-    std::fs::write(&rule_file, rule).unwrap();
-    let (record, _) = Record::open(folder.path()).unwrap();
-    let report = recount(&record, Some(&Rules::load(&rule_file, None).unwrap()), false);
+    std::fs::write(&manifest, std::fs::read_to_string(&manifest).expect("the file exists") + terms)
+        .expect("the test's input is valid");
+    std::fs::write(&rule_file, rule).expect("the file can be written");
+    let (record, _) = Record::open(folder.path()).expect("the test's input is valid");
+    let report = recount(&record, Some(&Rules::load(&rule_file, None).expect("the test's input is valid")), false);
     report.map(|report| report.polls[0].clone()).map_err(|problems| problems.to_string())
 }
 

@@ -17,7 +17,7 @@ fn has_note(imported: &Imported, text: &str) -> bool {
 
 /// Returns the text of the first sheet, or the message of the refusal.
 fn text(bytes: &[u8]) -> String {
-    workbook::read(bytes, "book").map_or_else(|problem| problem.message, |mut book| book.sheets.remove(0).text)
+    workbook::read(bytes, "book").map_or_else(|mut problems| problems.0.remove(0).message, |mut book| book.sheets.remove(0).text)
 }
 
 #[test]

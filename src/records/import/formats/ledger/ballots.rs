@@ -6,7 +6,8 @@ use super::votes::{Act, Vote};
 use crate::amount::Amount;
 use crate::ballot::{Answer, Choice};
 use crate::import::draft::{Draft, Entry, Known, Mark};
-use crate::record::{Method, Proposal};
+use crate::method::Method;
+use crate::record::Proposal;
 use crate::rule::{Counts, Keys, OwnThreshold};
 use std::collections::BTreeMap;
 

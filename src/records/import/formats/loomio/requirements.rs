@@ -7,7 +7,7 @@ use super::{Poll, Stance};
 use crate::amount::Amount;
 use crate::ballot::Answer;
 use crate::import::draft::Draft;
-use crate::rejection::Rejection;
+use crate::rule::Rejection;
 use crate::rule::{Counts, Keys, OwnThreshold};
 use folkmoot_base::rules::majority::Majority;
 use folkmoot_base::units::Ratio;

@@ -6,7 +6,8 @@
 use crate::ballot::{Answer, Choice};
 use crate::import::draft::{Known, Mark};
 use crate::import::mapping::Mapping;
-use crate::record::{Method, Proposal};
+use crate::method::Method;
+use crate::record::Proposal;
 use crate::table::{parse_list, parse_objects};
 
 /// The kind of a decision that has a rejection quorum. It takes the place of the type.

@@ -8,7 +8,8 @@ use crate::ballot::{Answer, Choice};
 use crate::import::draft::{Draft, Entry, Known, Mark, ProposalDraft};
 use crate::import::formats::Origin;
 use crate::import::mapping::Mapping;
-use crate::record::{Method, Outcome};
+use crate::method::Method;
+use crate::record::Outcome;
 use crate::rule::{Counts, Keys, OwnThreshold};
 
 /// What the exports say of a proposal beyond what a record keeps.

@@ -1,29 +1,11 @@
-//! The folder of a record, and how its files are written.
+//! Writes the files of a record, and opens them again.
 
-mod manifest;
-mod open;
-
-pub(crate) use manifest::StoredPoll;
-pub(crate) use open::{is_stored, read};
-
-use crate::import::{DifferingResult, Dropped, Imported};
+use crate::folder::{BALLOTS, HOLDERS, LEFT_OUT, Manifest, PROBLEMS, PROPOSALS, RULE};
+use crate::import::{DifferingResult, Dropped, Imported, stored};
 use crate::record::{Discrepancy, Outcome, Record};
 use folkmoot_base::text::guarded;
-use manifest::Manifest;
-
-const PROPOSALS: &str = "proposals.csv";
-const BALLOTS: &str = "ballots.csv";
-const HOLDERS: &str = "holders.csv";
-const PROBLEMS: &str = "problems.csv";
-const RULE: &str = "rule.toml";
-
-/// The problem of a proposal that cannot be counted.
-const LEFT_OUT: &str = "left_out";
-
-/// Returns the decimal mark of a stored table, unless a spreadsheet has saved it with another separator.
-pub(crate) fn decimal_mark(table: &[u8]) -> Option<char> {
-    table.iter().find(|byte| b",;\t\n".contains(byte)).filter(|byte| **byte == b',').map(|_| '.')
-}
+use folkmoot_model::scenario::{Problem, Problems};
+use std::path::Path;
 
 fn cell(value: Option<impl ToString>) -> String {
     value.map_or_else(String::new, |value| value.to_string())
@@ -65,7 +47,7 @@ impl Imported {
             (RULE, rules.to_toml(self.summary.is_rule_assumed).into_bytes()),
         ];
         let names = files.iter().filter(|(_, bytes)| !bytes.is_empty()).map(|(name, _)| (*name).to_owned()).collect();
-        files.push((manifest::NAME, Manifest::text(names, proposals).into_bytes()));
+        files.push((Record::MANIFEST, Manifest::text(names, proposals).into_bytes()));
         files
     }
 
@@ -95,9 +77,24 @@ impl Imported {
 }
 
 impl Record {
-    /// The names of the files that [`Record::open`] reads, beside [`Record::MANIFEST`].
-    pub const FILES: [&str; 5] = [PROPOSALS, BALLOTS, HOLDERS, PROBLEMS, RULE];
-
-    /// The name of the file that gives a record's format, its files and its polls. Records of Folkmoot 0.1.0 have none.
-    pub const MANIFEST: &str = manifest::NAME;
+    /// Opens the folder that `folkmoot import` wrote, and returns warnings and notes too. Without a `rule.toml`, the rule in force is
+    /// assumed as on import.
+    ///
+    /// # Errors
+    /// When the folder holds no record or one of a later format, one of its files cannot be read, or an import into it
+    /// was interrupted.
+    pub fn open(folder: &Path) -> Result<(Record, Vec<Problem>), Problems> {
+        let Imported { record, summary, mut notes } = stored::read(folder)?;
+        if summary.repeated + summary.replaced > 0 {
+            let message =
+                format!("dropping {} ballots of voters who have another on the proposal", summary.repeated + summary.replaced);
+            notes.push(Problem::of_file(&record.name, message).hint("each voter's last ballot counts").warning());
+        }
+        if summary.without_choice > 0 {
+            let message = format!("not counting the ballots whose choice is encrypted or empty: {}", summary.without_choice);
+            notes
+                .push(Problem::of_file(&record.name, message).hint("export shielded votes again after they are revealed").note());
+        }
+        Ok((record, notes))
+    }
 }

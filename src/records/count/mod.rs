@@ -2,13 +2,14 @@
 //!
 //! Weights are added exactly. The engine compares 64-bit integers, so the sums are then given to it in the finest unit that fits.
 
+mod rejection;
+
 use crate::amount::{Amount, PER_WEIGHT};
 use crate::ballot::{Answer, Ballot, Choice};
 use crate::invalid;
 use crate::polls::{self, PollResult};
 use crate::record::{PollTerms, Proposal, Record};
-use crate::rejection::Rejection;
-use crate::rule::{CapBase, Counts, Keys, Rules, Weighing, Weights, with_amount, with_margin};
+use crate::rule::{CapBase, Counts, Keys, Rejection, Rules, Weighing, Weights, with_amount, with_margin};
 use folkmoot_base::rules::majority::Majority;
 use folkmoot_base::rules::quorum::{Quorum, QuorumBase, Rounding};
 use folkmoot_base::rules::weight::Curve;
@@ -103,6 +104,7 @@ pub struct Counter<'r> {
 impl<'r> Counter<'r> {
     pub fn new(rules: &'r Rules, record: &'r Record) -> Result<Counter<'r>, Problems> {
         record.check(rules)?;
+        polls::check_rules(rules, &record.proposals)?;
         let total = |curve| record.holders.iter().map(|(_, held)| curved(curve, *held)).sum();
         let holdings = (!record.holders.is_empty()).then(|| [Curve::Linear, Curve::SquareRoot].map(total));
         Ok(Counter { rules, record, is_weighted: record.is_weighted(), holdings })

@@ -1,9 +1,12 @@
 //! The rule by which a record is counted: the keys of a scenario's `vote` that bear on the count, and a few that only a record needs.
 
+mod rejection;
+mod scenario;
+
+pub use rejection::Rejection;
+
 use crate::amount::Amount;
-use crate::record::{Method, Proposal};
-use crate::rejection::Rejection;
-use crate::scenario_rule::keys_of_scenario;
+use crate::method::Method;
 use crate::{invalid, settings};
 use folkmoot_base::format;
 use folkmoot_base::rules::majority::Majority;
@@ -13,6 +16,7 @@ use folkmoot_base::text::{Prose, at_least, counted, exact_part};
 use folkmoot_base::units::{Ratio, Weight};
 use folkmoot_base::written::{Factor, Threshold};
 use folkmoot_model::scenario::{Document, Problems, Scenario};
+use scenario::keys_of_scenario;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU32;
@@ -308,28 +312,16 @@ impl Rules {
             let hint = hint.unwrap_or("the record's column `kind` is empty".to_owned());
             return Err(invalid(&self.name, "a kind of decision that the record has", &format!("`{kind}`"), &hint));
         }
-        if !has_thresholds && self.kinds.values().chain([&self.keys]).any(|keys| keys.threshold.is_some()) {
+        if !has_thresholds && self.all().any(|keys| keys.threshold.is_some()) {
             let hint = "for one amount that holds for all, write `quorum = { for_weight = 1_000 }`";
             return Err(invalid(&self.name, "amounts for `threshold` in the record's column `quorum`", "none", hint));
         }
         Ok(())
     }
 
-    /// Refuses a `method`, `seats` or `budget` that bears on none of the proposals.
-    pub(crate) fn check_polls(&self, proposals: &[Proposal]) -> Result<(), Problems> {
-        let polls = || proposals.iter().filter(|proposal| proposal.is_poll);
-        for keys in self.kinds.values().chain([&self.keys]) {
-            let needs = [
-                keys.method.map(|method| ("method", method)),
-                keys.seats.map(|_| ("seats", Method::Sum)),
-                keys.budget.map(|_| ("budget", Method::Greedy)),
-            ];
-            if let Some((key, method)) = needs.into_iter().flatten().find(|(_, method)| !polls().any(|poll| method.fits(poll))) {
-                let expected = format!("{} in the record, for `{key}`", method.description().0);
-                return Err(invalid(&self.name, &expected, "none", &format!("remove `{key}`, or choose another")));
-            }
-        }
-        Ok(())
+    /// Returns each kind's rule, and the general one.
+    pub(crate) fn all(&self) -> impl Iterator<Item = &Keys> {
+        self.kinds.values().chain([&self.keys])
     }
 
     pub(crate) fn describe(&self, is_weighted: bool) -> String {

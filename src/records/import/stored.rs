@@ -1,51 +1,19 @@
-//! Opens the folder of a record, which may have been edited by hand.
+//! Reads the folder of a record, which may have been edited by hand.
 
-use super::manifest::{self, Manifest};
-use super::{BALLOTS, HOLDERS, LEFT_OUT, PROBLEMS, PROPOSALS, RULE};
+use super::draft::Draft;
+use super::mapping::Mapping;
+use super::{Imported, finish, read_file};
 use crate::amount::{Amount, PLACES};
-use crate::import::{Imported, import_stored};
+use crate::folder::{BALLOTS, HOLDERS, LEFT_OUT, Manifest, PROBLEMS, PROPOSALS, RULE, StoredPoll, decimal_mark};
 use crate::record::{Discrepancy, Proposal, Record};
 use crate::rule::Rules;
 use crate::table::{Content, Notation, Row, Writer};
 use crate::{invalid, settings};
 use folkmoot_model::input::Limit;
-use folkmoot_model::input::interrupted::{read_whole, wait_for_writer};
+use folkmoot_model::input::interrupted::read_whole;
 use folkmoot_model::scenario::{Problem, Problems};
 use std::collections::BTreeMap;
-use std::path::Path;
-
-impl Record {
-    /// Returns whether a folder holds a record.
-    pub fn is_in(folder: &Path) -> bool {
-        [PROPOSALS, BALLOTS].iter().all(|name| folder.join(name).is_file())
-    }
-
-    /// Opens the folder that `folkmoot import` wrote, and returns warnings and notes too. Without a `rule.toml`, the rule in force is
-    /// assumed as on import.
-    ///
-    /// # Errors
-    /// When the folder holds no record or one of a later format, one of its files cannot be read, or an import into it
-    /// was interrupted.
-    pub fn open(folder: &Path) -> Result<(Record, Vec<Problem>), Problems> {
-        let Imported { record, summary, mut notes } = read(folder)?;
-        if summary.repeated + summary.replaced > 0 {
-            let message =
-                format!("dropping {} ballots of voters who have another on the proposal", summary.repeated + summary.replaced);
-            notes.push(Problem::of_file(&record.name, message).hint("each voter's last ballot counts").warning());
-        }
-        if summary.without_choice > 0 {
-            let message = format!("not counting the ballots whose choice is encrypted or empty: {}", summary.without_choice);
-            notes
-                .push(Problem::of_file(&record.name, message).hint("export shielded votes again after they are revealed").note());
-        }
-        Ok((record, notes))
-    }
-}
-
-/// Returns whether a folder holds a record with a manifest, or an import into it has not ended.
-pub fn is_stored(folder: &Path) -> bool {
-    wait_for_writer(&folder.join(PROPOSALS)).is_err() || folder.join(Record::MANIFEST).exists() && Record::is_in(folder)
-}
+use std::path::{Path, PathBuf};
 
 /// Reads all files of a record, as one import left them.
 pub fn read(folder: &Path) -> Result<Imported, Problems> {
@@ -69,7 +37,7 @@ fn read_files(folder: &Path) -> Result<Imported, Problems> {
     let manifest = Manifest::read(folder)?;
     let mut notes = manifest.as_ref().map_or_else(Vec::new, |manifest| compare_files(folder, &manifest.files));
     let tables = Vec::from_iter([PROPOSALS, BALLOTS, HOLDERS].iter().map(|name| folder.join(name)).filter(|path| path.exists()));
-    let mut imported = import_stored(&tables, manifest.map(|manifest| manifest.polls))?;
+    let mut imported = read_tables(&tables, manifest.map(|manifest| manifest.polls))?;
     if folder.join(RULE).exists() {
         imported.record.rules = Rules::load(&folder.join(RULE), None)?;
     }
@@ -82,9 +50,29 @@ fn read_files(folder: &Path) -> Result<Imported, Problems> {
     Ok(imported)
 }
 
+/// Reads the tables of a record. `polls`: those of its manifest, if it has one.
+fn read_tables(tables: &[PathBuf], polls: Option<Vec<StoredPoll>>) -> Result<Imported, Problems> {
+    let (mapping, mut draft) = (Mapping { is_stored: true, ..Mapping::default() }, Draft::default());
+    for file in tables {
+        let bytes = Limit::RECORD.read(file).map_err(|error| settings::cannot_read(file, &error, "check the path"))?;
+        read_file(&file.display().to_string(), bytes, &mapping, &mut draft)?.map_or(Ok(()), Err)?;
+    }
+    draft.proposals.iter_mut().for_each(|listed| listed.is_decision = polls.is_some());
+    for poll in polls.into_iter().flatten() {
+        match draft.existing(&poll.proposal) {
+            Some(listed) => poll.describe(&mut listed.proposal),
+            None => {
+                let message = format!("the tables lack the poll `{}`", poll.proposal);
+                draft.warn(Record::MANIFEST, &message, "if you have renamed or removed it, do so in the manifest too");
+            }
+        }
+    }
+    finish(tables[0].display().to_string(), draft, &mapping, tables.len(), Vec::new())
+}
+
 /// Says which files are not as the manifest lists them.
 fn compare_files(folder: &Path, listed: &[String]) -> Vec<Problem> {
-    let hint = format!("if that is intended, correct `files` in {}", manifest::NAME);
+    let hint = format!("if that is intended, correct `files` in {}", Record::MANIFEST);
     let compare = |name: &str| {
         let path = folder.join(name);
         let message = match (listed.iter().any(|listed| listed == name), path.exists()) {
@@ -102,7 +90,7 @@ fn read_problems(path: &Path, proposals: &mut [Proposal]) -> Result<(), Problems
     let (file, score) = (path.display().to_string(), |cell: &str| usize::from(cell == "problem"));
     let bytes = Limit::RECORD.read(path).map_err(|error| settings::cannot_read(path, &error, "import the record again"))?;
     let positions: BTreeMap<String, usize> = proposals.iter().map(|it| it.id.clone()).zip(0..).collect();
-    let notation = Notation { decimal_mark: super::decimal_mark(&bytes), ..Notation::default() };
+    let notation = Notation { decimal_mark: decimal_mark(&bytes), ..Notation::default() };
     for table in Content::decode(bytes, &file, &score, &mut Vec::new())?.tables(&file, &score, notation)? {
         table.set_writer(Writer::Record);
         let [id, problem, stated, found] = ["proposal", "problem", "stated", "found"].map(|name| table.column(name));

@@ -1,7 +1,8 @@
 //! The manifest of a record: its format, its files, and what its tables cannot say about polls.
 
 use crate::amount::Amount;
-use crate::record::{Method, PollTerms, Proposal};
+use crate::method::Method;
+use crate::record::{PollTerms, Proposal};
 use crate::{invalid, settings};
 use folkmoot_model::input::Limit;
 use folkmoot_model::scenario::Problems;

@@ -1,8 +1,8 @@
 //! Takes the rule of a recount from the vote of a scenario.
 
+use super::{HINT, Keys, Weighing, Weights, with_amount, with_margin};
 use crate::amount::Amount;
 use crate::invalid;
-use crate::rule::{HINT, Keys, Weighing, Weights, with_amount, with_margin};
 use folkmoot_base::rules::weight::Basis;
 use folkmoot_base::rules::{Mechanism, Vote};
 use folkmoot_base::units::Weight;

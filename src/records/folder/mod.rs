@@ -1,0 +1,41 @@
+//! The folder of a record: the names of its files, and its manifest.
+
+mod manifest;
+
+pub use manifest::{Manifest, StoredPoll};
+
+use crate::record::Record;
+use folkmoot_model::input::interrupted::wait_for_writer;
+use std::path::Path;
+
+pub const PROPOSALS: &str = "proposals.csv";
+pub const BALLOTS: &str = "ballots.csv";
+pub const HOLDERS: &str = "holders.csv";
+pub const PROBLEMS: &str = "problems.csv";
+pub const RULE: &str = "rule.toml";
+
+/// The problem of a proposal that cannot be counted.
+pub const LEFT_OUT: &str = "left_out";
+
+/// Returns the decimal mark of a stored table, unless a spreadsheet has saved it with another separator.
+pub fn decimal_mark(table: &[u8]) -> Option<char> {
+    table.iter().find(|byte| b",;\t\n".contains(byte)).filter(|byte| **byte == b',').map(|_| '.')
+}
+
+impl Record {
+    /// The names of the files that [`Record::open`] reads, beside [`Record::MANIFEST`].
+    pub const FILES: [&str; 5] = [PROPOSALS, BALLOTS, HOLDERS, PROBLEMS, RULE];
+
+    /// The name of the file that gives a record's format, its files and its polls. Records of Folkmoot 0.1.0 have none.
+    pub const MANIFEST: &str = manifest::NAME;
+
+    /// Returns whether a folder holds a record.
+    pub fn is_in(folder: &Path) -> bool {
+        [PROPOSALS, BALLOTS].iter().all(|name| folder.join(name).is_file())
+    }
+}
+
+/// Returns whether a folder holds a record with a manifest, or an import into it has not ended.
+pub fn is_stored(folder: &Path) -> bool {
+    wait_for_writer(&folder.join(PROPOSALS)).is_err() || folder.join(Record::MANIFEST).exists() && Record::is_in(folder)
+}

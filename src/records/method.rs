@@ -1,0 +1,57 @@
+//! The methods by which a poll can be counted.
+
+use serde::{Deserialize, Serialize};
+
+/// A way to count a poll.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum Method {
+    /// Adds approvals, points or shares; a ranking counts for its first preference.
+    Sum,
+    /// Snapshot's: adds square roots.
+    Quadratic,
+    /// Snapshot's instant run-off.
+    RunOff,
+    /// Snapshot's, which breaks ties by mean support.
+    Copeland,
+    /// Snapshot's before July 2026.
+    CopelandWithTies,
+    /// Of `n` options, the first preference gets `n` points.
+    Borda,
+    /// The Scottish single transferable vote.
+    Stv,
+    /// The single transferable vote by Meek's method.
+    Meek,
+    /// Funds the options with the most votes while they fit the budget.
+    Greedy,
+    /// The method of equal shares.
+    EqualShares,
+    /// Like `Greedy`, but stops at the first option that does not fit.
+    GreedyNoSkip,
+    /// Equal shares, with one more unit of money for each vote until the winners would exceed the budget.
+    EqualSharesAdd1,
+}
+
+impl Method {
+    /// Returns the polls that it fits, and what it does with them.
+    pub fn description(self) -> (&'static str, &'static str) {
+        match self {
+            Method::Sum => ("polls", "add up their votes, with a ranking's for its first preference"),
+            Method::Quadratic => ("polls with split ballots", "add the square roots of the shares"),
+            Method::RunOff => ("ranked polls", "are counted by instant run-off"),
+            Method::Copeland => ("ranked polls", "are counted by Copeland's method, with ties broken by mean support"),
+            Method::CopelandWithTies => ("ranked polls", "are counted by Copeland's method, without a tie-break"),
+            Method::Borda => ("ranked polls", "are decided by the Borda count"),
+            Method::Stv => ("ranked polls", "are counted by the Scottish single transferable vote"),
+            Method::Meek => ("ranked polls", "are counted by the single transferable vote, with Meek's method"),
+            Method::Greedy => ("polls with a budget", "fund the options with the most votes, skipping those that no longer fit"),
+            Method::EqualShares => ("polls with a budget", "are decided by the method of equal shares"),
+            Method::GreedyNoSkip => {
+                ("polls with a budget", "fund the options with the most votes, up to the first that does not fit")
+            }
+            Method::EqualSharesAdd1 => {
+                ("polls with a budget", "are decided by equal shares, which are raised until the budget is used")
+            }
+        }
+    }
+}
