@@ -89,8 +89,8 @@ fn stated_members(history: &[Observed], register: &Register, counts_heads: bool)
 
 impl<'r> Members<'r> {
     pub fn new(record: &'r Record, history: &[Observed], register: &'r Register) -> Members<'r> {
-        let counts_heads = history.iter().flat_map(counted).all(|(_, weight)| weight == Amount::ONE);
         let mut named = with_register(named_voters(record, history), register);
+        let counts_heads = counts_heads(history, &named);
         let has_register_weights = !register.is_empty() && !counts_heads && !are_delegates(&named);
         for member in &mut named {
             match member.holding {
@@ -188,6 +188,16 @@ fn with_register<'r>(mut members: Vec<Member<'r>>, register: &'r Register) -> Ve
     }
     members.retain(|member| member.turnout > 0.0 || member.holding.is_some());
     members
+}
+
+/// Returns whether each member has one vote. Ballots of one vote do not show that if only the holders of one share voted.
+fn counts_heads(history: &[Observed], members: &[Member]) -> bool {
+    let has_other_holding = |member: &&Member| member.holding.is_some_and(|held| Amount::from_votes(held) != Amount::ONE);
+    let mut other_holders = members.iter().filter(has_other_holding).peekable();
+    let is_untested = other_holders.peek().is_some() && other_holders.all(|member| member.turnout <= 0.0);
+    let counts_shares = |observed: &Observed| observed.terms.adjust(Amount(2 * Amount::ONE.0)) != Amount::ONE;
+    let are_single = history.iter().flat_map(counted).all(|(_, weight)| weight == Amount::ONE);
+    are_single && !(is_untested && history.iter().any(counts_shares))
 }
 
 fn are_delegates(members: &[Member]) -> bool {

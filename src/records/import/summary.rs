@@ -133,7 +133,9 @@ impl ImportSummary {
         (self.ballots, self.holders) = (ballots().count(), record.holders.len());
         self.ballots_read = self.ballots + self.without_proposal + self.repeated + self.replaced;
         self.zero_weight = ballots().filter(|ballot| ballot.weight == Some(Amount::ZERO)).count();
-        self.without_choice = ballots().filter(|ballot| ballot.choice == Choice::Unknown).count();
+        let countable = record.proposals.iter().filter(|proposal| proposal.unsupported.is_none());
+        self.without_choice =
+            countable.flat_map(|proposal| &proposal.ballots).filter(|ballot| ballot.choice == Choice::Unknown).count();
         (self.unsupported, self.invalid) = (left_out.unsupported, record.proposals.iter().map(Proposal::n_invalid).sum());
         let incomplete = || decided.iter().filter(|proposal| !proposal.is_complete());
         self.incomplete = incomplete().count();

@@ -76,6 +76,15 @@ fn a_register_gives_every_member_their_weight_whatever_the_case_of_their_name() 
 }
 
 #[test]
+fn a_large_holder_keeps_their_power_if_only_holders_of_one_share_voted() {
+    let register = ("holders.csv", "voter,weight\nAsh,1\nBirch,1\nCedar,1\nElm,880\n");
+    for (rule, basis) in [("majority = 'half'", "tokens"), ("weight = 'per_seat'", "per_seat")] {
+        let fitted = fitted(&[("v.csv", &ballots(None)), register, ("m.toml", &format!("[rule]\n{rule}"))]);
+        assert!(fitted.scenario.contains(&format!("vote.weight = \"{basis}\"")), "{}", fitted.scenario);
+    }
+}
+
+#[test]
 fn a_roll_keeps_those_who_were_always_absent() {
     let roll = |row: &dyn Fn(u32) -> String| "proposal,voter,choice,weight\n".to_owned() + &String::from_iter((0..12).map(row));
     let constant = roll(&|motion| format!("M{motion},Ash,yes,50\nM{motion},Elm,absent,880\nM{motion},Fir,absent,5\n"));

@@ -136,6 +136,17 @@ fn a_module_or_params_that_are_not_understood_leave_the_proposal_out() {
 }
 
 #[test]
+fn a_module_without_its_data_leaves_the_proposal_out_wherever_it_is_named() {
+    let votes = "voter,proposalId,support,weight\n0xa,7,1,5\n0xa,8,1,5\n";
+    for column in ["voting_module_name", "counting_module", "proposal_type"] {
+        let created = format!("proposal_id,proposer,start_block,{column}\n7,0xf,1,APPROVAL\n8,0xf,1,STANDARD\n");
+        assert_eq!(tallies(&count(&import(&[("p.csv", &created), ("v.csv", votes)]))), ["8 5 0 0"], "{column}");
+    }
+    let joined = import(&[("v.csv", "voter,proposalId,support,weight,voting_module\n0xa,7,1,5,0x0d\n0xa,8,1,5,\n")]);
+    assert_eq!((tallies(&count(&joined)), joined.summary.without_choice), (vec!["8 5 0 0".to_owned()], 0));
+}
+
+#[test]
 fn contracts_and_chains_keep_their_ids_apart() {
     for column in ["contract_address", "chain_id"] {
         let votes = format!("{column},voter,proposalId,support,votes\n1,0xa,1,true,40\n2,0xa,1,false,45\n2,0xa,2,true,5\n");

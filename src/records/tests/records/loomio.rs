@@ -154,7 +154,10 @@ fn meek_passes_votes_through_a_winner_and_the_scottish_rules_do_not() {
 #[test]
 fn icons_give_the_answers_of_a_proposal_in_any_language() {
     let options = [r#""name": "Dagegen", "icon": "disagree""#, r#""name": "Dafür", "icon": "agree""#];
-    assert_eq!(counted(&group(&poll(1, r#""poll_type": "proposal""#, &options, &["- 1"]))).passed[0], 1);
+    let text = poll(1, r#""poll_type": "proposal""#, &options, &["- 1"]);
+    for text in [text.replace("cast_at", "updated_at"), text] {
+        assert_eq!(counted(&group(&text)).passed[0], 1);
+    }
 }
 
 #[test]
@@ -186,6 +189,7 @@ fn the_stated_result_of_a_csv_tells_ranks_from_points() {
     assert_eq!(leader([",4", ",5"], &ranks), None);
     assert_eq!(leader(["1,4", "2,5"], &ranks), None);
     assert_eq!(import(&[("poll.csv", &csv(["1,19", "2,5"], &["9,5"]))]).summary.incomplete, 1);
+    assert_eq!(rows(&import(&[("poll.csv", &csv(["2,9", "1,5"], &["9,5"]))]), "problems.csv"), ["1,winner_differs,Barn,Hall"]);
 }
 
 #[test]

@@ -56,7 +56,7 @@ impl Columns {
             params: one("params"),
             starts: ["votestart", "startblock"].map(one),
             ends: ["voteend", "endblock", "extendeddeadline"].map(one),
-            module: table.find(&["votingmodule", "module"]),
+            module: table.find(&["votingmodule", "module", "countingmodule", "votingmodulename"]),
             data: one("proposaldata"),
             description: one("description"),
             proposal_type: table.find(&["proposaltype", "proposaltypeid"]),
@@ -137,7 +137,11 @@ pub fn read_events(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Resul
         match event {
             Event::Vote(act) => {
                 let vote = read_vote(row, &columns, act, decimals, draft)?;
-                subject(row, &columns, folder, draft)?.votes.push(vote);
+                let subject = subject(row, &columns, folder, draft)?;
+                subject.votes.push(vote);
+                if subject.module.is_none() {
+                    subject.module = Module::read(row.text(columns.module), row.text(columns.data));
+                }
             }
             Event::Created => read_creation(row, &columns, subject(row, &columns, folder, draft)?)?,
             Event::Extended => subject(row, &columns, folder, draft)?.extend_to(row.moment(filled(row, &columns.ends))?),
@@ -220,6 +224,10 @@ fn read_creation(row: &Row, columns: &Columns, subject: &mut Subject) -> Result<
     let appended = || row.text(columns.description).split_once("#proposalData=").map_or("", |(_, data)| data);
     let data = Some(row.text(columns.data)).filter(|data| !data.is_empty()).unwrap_or_else(appended);
     update(&mut subject.module, Module::read(row.text(columns.module), data));
+    let names_module = ["approval", "optimistic"].iter().any(|name| name.eq_ignore_ascii_case(row.text(columns.proposal_type)));
+    if names_module && subject.module.is_none() {
+        subject.module = Module::read(row.text(columns.proposal_type), "");
+    }
     let proposal_type = Some(row.code(columns.proposal_type)).filter(|number| !number.is_empty());
     update(&mut subject.kind, proposal_type.map(|number| format!("type_{number}")));
     Ok(())

@@ -121,7 +121,8 @@ impl Module {
     /// Returns nothing for a proposal that the Governor counts itself. Each organisation has its own copy of a module, so a module
     /// is known by the layout of its data.
     pub fn read(address: &str, data: &str) -> Option<Module> {
-        let has_address = !is_blank(address) && !address.trim_start_matches("0x").bytes().all(|digit| digit == b'0');
+        let is_own = is_blank(address) || address.eq_ignore_ascii_case("standard");
+        let has_address = !is_own && !address.trim_start_matches("0x").bytes().all(|digit| digit == b'0');
         let decoded = || bytes_of(data).and_then(|bytes| optimistic(Words(&bytes)).or_else(|| approval(Words(&bytes))));
         (has_address || !is_blank(data)).then(|| decoded().unwrap_or_else(|| Module::Unknown(address.to_owned())))
     }

@@ -198,13 +198,14 @@ impl Group<'_> {
     fn read_ballot(&mut self, row: &Row, id: BallotId) -> Result<(), Problems> {
         let at = self.position(row, "poll_id")?;
         let scores = parse_objects(self.text(row, "option_scores")).into_iter().flatten().filter(|(_, text)| !text.is_empty());
-        let scores = scores.map(|(option, text)| Ok((option, score_of(row, &text)?))).collect::<Result<_, Problems>>()?;
+        let scores = scores.map(|(option, text)| Ok((option, score_of(row, &text)?))).collect::<Result<Vec<_>, Problems>>()?;
+        let is_cast = if self.field("cast_at").is_some() { self.has(row, "cast_at") } else { !scores.is_empty() };
         let stance = Stance {
             voter: self.text(row, "participant_id").to_owned(),
             place: row.place(),
             time: row.moment(self.field("cast_at"))?,
             weight: row.amount(self.field("weight"), 0)?.unwrap_or(Amount::ONE),
-            is_cast: matches!(id, BallotId::Secret(_)) || self.has(row, "cast_at"),
+            is_cast: matches!(id, BallotId::Secret(_)) || is_cast,
             is_none_of_the_above: self.text(row, "none_of_the_above") == "true",
             scores: Vec::new(),
         };

@@ -130,6 +130,7 @@ impl Poll {
         if could_be_ranks && !highest_wins {
             return Err("its scores could be points or the ranks of an STV election; the group's JSON says which".to_owned());
         }
+        self.proposal.stated_winners.extend(ranked.first().filter(|(rank, ..)| *rank == 1).map(|(_, number, _)| *number));
         draft.note(file, "reading scores as points, which are added up", GROUP_HINT);
         Ok(Scores::Points)
     }
