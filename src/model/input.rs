@@ -2,7 +2,6 @@
 
 pub mod interrupted;
 
-use crate::workbook;
 use encoding_rs::{Encoding, UTF_16BE, UTF_16LE, WINDOWS_1252};
 use std::fs::File;
 use std::io::{self, ErrorKind, Read};
@@ -13,6 +12,13 @@ const BYTES_PER_MB: u64 = 1_000_000;
 
 /// Bytes at the start of a file that show whether it is a workbook, which has a limit of its own.
 const SIGNATURE_BYTES: u64 = 4;
+const ZIP_SIGNATURE: &[u8] = b"PK\x03\x04";
+pub(crate) const XLS_SIGNATURE: &[u8] = &[0xD0, 0xCF, 0x11, 0xE0];
+
+const MAX_WORKBOOK_MB: u64 = 32;
+
+pub(crate) const LARGE_WORKBOOK_HINT: &str =
+    "remove the sheets, rows and pictures that are not needed, or save the table as `CSV UTF-8`";
 
 /// Rows of a table of members or seats, not counting blank rows. All tables of one scenario share this limit.
 pub const MAX_ROWS: usize = 500_000;
@@ -80,8 +86,8 @@ impl Limit {
         }
         let (mut bytes, mut file) = (Vec::new(), file.take(max + 1));
         file.by_ref().take(SIGNATURE_BYTES).read_to_end(&mut bytes)?;
-        if size > workbook::MAX_FILE_BYTES as u64 && workbook::is_workbook(&bytes) {
-            return Err(io::Error::new(ErrorKind::FileTooLarge, workbook::too_large(size)));
+        if is_workbook(&bytes) {
+            check_workbook_size(size).map_err(|details| io::Error::new(ErrorKind::FileTooLarge, details))?;
         }
         bytes.reserve_exact((size as usize).saturating_sub(bytes.len()));
         file.read_to_end(&mut bytes)?;
@@ -95,6 +101,19 @@ impl Limit {
     pub fn read_text(self, path: &Path) -> io::Result<String> {
         String::from_utf8(self.read(path)?).map_err(|error| io::Error::new(ErrorKind::InvalidData, error.utf8_error()))
     }
+}
+
+/// Returns whether the bytes begin like a ZIP archive or an old Excel file.
+pub fn is_workbook(bytes: &[u8]) -> bool {
+    bytes.starts_with(ZIP_SIGNATURE) || bytes.starts_with(XLS_SIGNATURE)
+}
+
+pub(crate) fn check_workbook_size(size: u64) -> Result<(), TooLarge> {
+    if size <= MAX_WORKBOOK_MB * BYTES_PER_MB {
+        return Ok(());
+    }
+    let expected = format!("a workbook of at most {MAX_WORKBOOK_MB} MB");
+    Err(TooLarge { expected, found: format!("{size} bytes"), hint: LARGE_WORKBOOK_HINT })
 }
 
 /// Reads a scenario, an experiment or a file of limits, in any encoding that [`decode`] knows.

@@ -2,6 +2,7 @@
 //! once, writes files or draws plots.
 
 mod edits;
+mod problem;
 mod reuse;
 
 pub mod scenario;
@@ -35,5 +36,3 @@ pub mod input;
 pub mod markdown;
 #[doc(hidden)]
 pub mod table;
-#[doc(hidden)]
-pub mod workbook;

@@ -475,7 +475,7 @@ fn a_full_disk_loses_no_whole_row_and_leaves_no_half_file() {
     expect![[r#"
         error: could not write: File too large (os error 27)
           --> full/runs.partial
-        hint: no file is half-written; check disk space and permissions, then repeat the command, with `--resume` if it wrote rows
+        hint: no file is half-written; check disk space and permissions, then repeat the command (with `--resume`, if it has that option)
     "#]]
     .assert_eq(&stderr(&output));
     assert_eq!((code(&output), stdout(&output)), (1, String::new()));

@@ -59,7 +59,7 @@ fn a_disk_that_may_not_be_written_is_said_to_be_so() {
     expect![[r#"
         error: could not make the folder: Read-only file system (os error 30)
           --> disk/out
-        hint: no file is half-written; check disk space and permissions, then repeat the command, with `--resume` if it wrote rows
+        hint: no file is half-written; check disk space and permissions, then repeat the command (with `--resume`, if it has that option)
     "#]]
     .assert_eq(&stderr(&output));
     disk.remount("rw");

@@ -69,7 +69,7 @@ fn a_folder_that_may_not_be_written_is_said_to_be_so() {
         expect![[r#"
             error: could not lock: Permission denied (os error 13)
               --> locked
-            hint: no file is half-written; check disk space and permissions, then repeat the command, with `--resume` if it wrote rows
+            hint: no file is half-written; check disk space and permissions, then repeat the command (with `--resume`, if it has that option)
         "#]]
         .assert_eq(&stderr(&output));
         assert_eq!(code(&output), 1);

@@ -147,12 +147,9 @@ fn exports_and_records_are_limited_in_every_command() {
     }
     write_sparse(&place, "record/ballots.csv", header, 1_000_000_001);
     assert_all_reject("at most 1000 MB");
-    write(
-        &place,
-        "answers.csv",
-        format!("proposal,voter,choice\nName,v,1+2\n{}", repeated(1001, |n| format!("Name,v{n},w{n}\n"))),
-    );
-    assert_rejected(&place, "import answers.csv --out output", "1000");
+    write(&place, "answers.csv", format!("proposal,voter,choice\n{}", repeated(1001, |n| format!("Name,v{n},w{n}\n"))));
+    write(&place, "polls.toml", "ballots.polls = true");
+    assert_rejected(&place, "import answers.csv --map polls.toml --out output", "at most 1000 options");
     let name = "x".repeat(200_001);
     for table in [format!("{header}\nRoof,{name},yes,1\n"), format!(r#"[{{"proposal": 1, "voter": "{name}", "choice": "yes"}}]"#)]
     {

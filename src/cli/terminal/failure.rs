@@ -93,7 +93,7 @@ fn io_hint(doing: &str, kind: ErrorKind) -> &'static str {
             "the file is missing, damaged or unreadable; to recreate it, repeat the command that wrote its folder with `--force`"
         }
         _ => {
-            "no file is half-written; check disk space and permissions, then repeat the command, with `--resume` if it wrote rows"
+            "no file is half-written; check disk space and permissions, then repeat the command (with `--resume`, if it has that option)"
         }
     }
 }

@@ -2,13 +2,13 @@
 
 use super::document::Document;
 use super::file::{AdversaryFile, ScenarioFile};
-use super::problem::{Problem, Problems, Severity};
 use super::result_tables::Tables;
 use super::version_files::{self, VersionFiles};
 use super::{Scenario, ambiguous_numbers, member_table, read, report, resolve, retired, set, write};
 use crate::attack::Move;
 use crate::input::interrupted::{Interrupted, read_whole};
 use crate::input::{MAX_ROWS, TooLarge};
+use crate::problem::{Problem, Problems, Severity};
 use serde::Deserialize;
 use std::cell::LazyCell;
 use std::io::{Error, ErrorKind};

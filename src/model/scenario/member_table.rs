@@ -4,9 +4,9 @@ use super::error_messages;
 use super::file::people::ColumnsFile;
 use super::file::token_amount::TokenAmount;
 use super::file::{Attention, Law, MemberFile, NonNegative, Number, Rate};
-use super::problem::{Problem, Severity};
 use super::register::{Chosen, Register};
 use super::{Distribution, file::ratio_of};
+use crate::problem::{Problem, Severity};
 use folkmoot_base::units::Ratio;
 use std::path::Path;
 

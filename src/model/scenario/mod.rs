@@ -40,6 +40,7 @@ mod versions;
 mod organisation;
 
 pub use crate::edits::{ChangeSet, Edits};
+pub use crate::problem::{Problem, Problems, Severity};
 pub(crate) use accountability::CaseMotion;
 pub use accountability::{
     Audit, Complaints, Dismissal, Instalments, ProposedFile, Recovery, Sanctions, SuspensionProcedure, Trigger,
@@ -47,7 +48,7 @@ pub use accountability::{
 pub use calendar::{Dates, DayOfYear, PerCalendar};
 pub use catalogue::{CATALOGUE, PLACEHOLDERS, Term, inline};
 pub use changes::{Among, Bounds, Change, Conditions, Effect, Headcount, Movement, Pending, Recent, Survey};
-use diagnostics::{ambiguous_numbers, error_messages, key_examples, problem, syntax_hints};
+use diagnostics::{ambiguous_numbers, error_messages, key_examples, syntax_hints};
 pub use dues::Dues;
 pub use eligibility::{Eligibility, Inactivity, Incompatibility, TermLimit};
 pub(crate) use estimates::{expected_merit, outlook};
@@ -68,7 +69,6 @@ pub use parameter::Parameter;
 use parameters::{catalogue, parameter, provenance, schema, variations};
 pub use preset::{PRESETS, Preset};
 pub use prices::{Price, Prices};
-pub use problem::{Problem, Problems, Severity};
 pub use provenance::{Stipulation, Warrant};
 pub use quantity::{Scale, all_shown, number, quantity, shown, thousands_apart};
 pub use queries::has_deadline;

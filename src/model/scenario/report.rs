@@ -1,7 +1,7 @@
 //! Keeps lists of problems short. Every [`Problem`] holds a copy of its file, so a list without a limit takes memory that is
 //! quadratic in the size of a bad file.
 
-use super::problem::{Problem, Severity};
+use crate::problem::{Problem, Severity};
 
 /// Errors that are listed for one input, and likewise warnings.
 pub const MAX_PROBLEMS: usize = 50;

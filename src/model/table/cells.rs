@@ -4,7 +4,7 @@
 //! blank, and joins rows in silence after a stray one.
 
 use crate::input::MAX_CELL_BYTES;
-use crate::scenario::Problem;
+use crate::problem::Problem;
 use folkmoot_base::text::{is_hidden, unguarded};
 use std::ops::Range;
 

@@ -14,6 +14,7 @@ mod labels;
 mod number_formats;
 mod rows;
 mod text;
+pub mod workbook;
 
 pub use cells::{Cells, Scanner, Unreadable, is_blank};
 pub use column_numbers::{ColumnNumbers, DecimalMark, ROUNDED_HINT, THOUSANDS_HINT, is_missing, is_rounded_by_spreadsheet};

@@ -1,9 +1,8 @@
 //! From a file to delimited text: the sheet, the encoding and the separator.
 
-use super::{Figure, HEADER_SEARCH_ROWS, Score, is_blank};
-use crate::input::decode;
-use crate::scenario::{Problem, Problems};
-use crate::workbook;
+use super::{Figure, HEADER_SEARCH_ROWS, Score, is_blank, workbook};
+use crate::input::{decode, is_workbook};
+use crate::problem::{Problem, Problems};
 
 /// The separators that are tried, the usual one first.
 const SEPARATORS: [u8; 4] = *b",;\t|";
@@ -37,7 +36,7 @@ impl TableText {
             Problem::of_file(shown, format!("expected {expected}, found {found}")).hint(SAVE_AS_HINT)
         };
         let note = |message: String, hint: &str| Problem::of_file(shown, message).hint(hint).note();
-        if !workbook::is_workbook(&bytes) {
+        if !is_workbook(&bytes) {
             let (text, is_legacy) = decode(bytes).map_err(|found| unreadable("a table as text", &found))?;
             let text = with_line_feeds(text);
             let notes = is_legacy

@@ -34,10 +34,10 @@ use crate::rule::{Counts, Rules};
 use crate::table::{Content, Notation, Table, Writer, plain_name};
 use crate::{invalid, settings};
 use draft::Draft;
-use folkmoot_model::input::{Limit, decode};
+use folkmoot_model::input::{Limit, decode, is_workbook};
 use folkmoot_model::scenario::{Problem, Problems, Severity, nearest_or_all};
 use mapping::Mapping;
-use spreadsheet::mapped_headings;
+use spreadsheet::{listed, mapped_headings};
 use std::path::{Path, PathBuf};
 
 /// The extensions of the files that are read from a folder.
@@ -66,7 +66,7 @@ pub fn import(paths: &[PathBuf], mapping: Option<&Path>) -> Result<Imported, Pro
     if let ([folder], None) = (paths, mapping)
         && is_stored(folder)
     {
-        return stored::read(folder).map(checked);
+        return read_record(folder).map(with_checks);
     }
     let load =
         |path: &Path| Mapping::parse(&path.display().to_string(), &settings::read_text(path, "check the path of the mapping")?);
@@ -83,11 +83,25 @@ pub fn import(paths: &[PathBuf], mapping: Option<&Path>) -> Result<Imported, Pro
         }
     }
     finish(paths.first().map_or_else(String::new, |path| path.display().to_string()), draft, &mapping, n_files, skipped)
-        .map(checked)
+        .map(with_checks)
+}
+
+/// Reads a folder that holds a record, and warns of exports that lie beside it.
+fn read_record(folder: &Path) -> Result<Imported, Problems> {
+    let mut imported = stored::read(folder)?;
+    let is_own = |path: &PathBuf| Record::FILES.iter().any(|name| folder.join(name) == *path);
+    let others = files_in(folder, 0)?.into_iter().filter(|path| !is_own(path));
+    let others = Vec::from_iter(others.map(|path| path.display().to_string()));
+    if !others.is_empty() {
+        let message = format!("reading the record in this folder, and skipping {}", listed(&others));
+        let hint = "to import exports that lie beside a record, name their files on the command line";
+        imported.notes.push(Problem::of_file(&imported.record.name, message).hint(hint).warning());
+    }
+    Ok(imported)
 }
 
 /// Compares the stated outcomes and winners with the count, and warns of all that differs or is left out.
-fn checked(mut imported: Imported) -> Imported {
+fn with_checks(mut imported: Imported) -> Imported {
     let Imported { record, summary, notes } = &mut imported;
     match checks::compare_results(record) {
         Ok(differing) => summary.differing_results = differing,
@@ -119,7 +133,7 @@ pub fn import_contents(files: Vec<(String, Vec<u8>)>) -> Result<Imported, Proble
     for (name, bytes) in exports {
         read_file(&name, bytes, &mapping, &mut draft)?.map_or(Ok(()), Err)?;
     }
-    finish("the files".to_owned(), draft, &mapping, n_files, Vec::new()).map(checked)
+    finish("the files".to_owned(), draft, &mapping, n_files, Vec::new()).map(with_checks)
 }
 
 /// Makes the record once all files are read. `skipped`: why some files of a folder were not.
@@ -142,6 +156,7 @@ fn finish(
         return Err(if skipped.is_empty() { none } else { Problems(skipped.into_iter().take(3).collect()) });
     }
     check_tables_found(&name, mapping, &draft, &mut skipped)?;
+    refuse_error_values(&name, &draft)?;
     formats::settle(&name, mapping, &mut draft);
     let proposals = assemble::assemble(&mut draft, mapping, &mut summary)?;
     let mut general = proposals.iter().filter(|it| draft.kinds.get(&it.kind).is_none_or(|keys| keys.threshold.is_none()));
@@ -181,6 +196,15 @@ fn check_tables_found(name: &str, mapping: &Mapping, draft: &Draft, skipped: &mu
     }
 }
 
+/// Refuses a voter or a proposal that is the error value of a spreadsheet: rows that have lost their names would count as one.
+fn refuse_error_values(name: &str, draft: &Draft) -> Result<(), Problems> {
+    const ERROR_VALUES: [&str; 7] = ["#REF!", "#N/A", "#VALUE!", "#NAME?", "#DIV/0!", "#NUM!", "#SPILL!"];
+    let mut names = draft.voters.iter().chain(draft.proposals.iter().map(|listed| &listed.proposal.id));
+    let Some(value) = names.find(|name| ERROR_VALUES.contains(&name.as_str())) else { return Ok(()) };
+    let hint = "search the sheet for it, and repair the formula";
+    Err(invalid(name, "the name of a voter or a proposal", &format!("the error value `{value}`"), hint))
+}
+
 /// Lists the tables in a folder and below it, with numbers in their names in order. Hidden files and other records are left out.
 fn files_in(folder: &Path, depth: usize) -> Result<Vec<PathBuf>, Problems> {
     let entries = std::fs::read_dir(folder).map_err(|error| settings::cannot_read(folder, &error, "check the path"))?;
@@ -212,7 +236,7 @@ fn read_file(file: &str, bytes: Vec<u8>, mapping: &Mapping, draft: &mut Draft) -
     };
     let decimal_mark = if mapping.is_stored { decimal_mark(&bytes) } else { mapping.decimal_mark };
     let notation = Notation { decimal_mark, time_format: mapping.time_format.as_deref() };
-    if folkmoot_model::workbook::is_workbook(&bytes) {
+    if is_workbook(&bytes) {
         return sheets::read(file, bytes, &score, notation, mapping, draft);
     }
     let content = Content::decode(bytes, file, &score, &mut draft.notes)?;
@@ -269,12 +293,7 @@ fn read_export(
 /// Explains why a file was not read: the column of the mapping that it lacks, or the columns that it has instead of known ones.
 fn foreign(file: &str, table: Option<&Table>, mapping: &Mapping) -> Problem {
     let columns = Vec::from_iter(table.iter().flat_map(|table| &table.columns).map(String::as_str));
-    let more = if columns.len() > 8 { format!(" and {} more", columns.len() - 8) } else { String::new() };
-    let found = if columns.is_empty() {
-        "no table".to_owned()
-    } else {
-        format!("the columns `{}`{more}", columns[..columns.len().min(8)].join("`, `"))
-    };
+    let found = if columns.is_empty() { "no table".to_owned() } else { format!("the columns {}", listed(&columns)) };
     let is_missing = |heading: &&str| table.is_none_or(|table| table.column(heading).is_none());
     let closest = mapped_headings(mapping)
         .into_iter()

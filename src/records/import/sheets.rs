@@ -3,16 +3,14 @@
 use super::draft::Draft;
 use super::mapping::Mapping;
 use super::read_tables;
+use super::spreadsheet::listed;
 use crate::invalid;
 use crate::table::{Content, Notation, Score};
 use folkmoot_model::scenario::{Problem, Problems, TableText};
-use folkmoot_model::workbook::{self, Sheet, Workbook};
+use folkmoot_model::table::workbook::{self, Sheet, Workbook};
 
 /// Rows in which a known heading is looked for.
 const HEADING_ROWS: usize = 20;
-
-/// Sheets that a message names.
-const MAX_NAMED: usize = 8;
 
 /// Adds a workbook to the draft. Returns why it is of no use, if no sheet is known.
 pub fn read(
@@ -75,7 +73,5 @@ fn heading_score(sheet: &Sheet, score: Score) -> usize {
 }
 
 fn describe(names: &[String]) -> String {
-    let (named, others) = names.split_at(names.len().min(MAX_NAMED));
-    let more = if others.is_empty() { String::new() } else { format!(" and {} more", others.len()) };
-    format!("sheet{} `{}`{more}", if names.len() == 1 { "" } else { "s" }, named.join("`, `"))
+    format!("sheet{} {}", if names.len() == 1 { "" } else { "s" }, listed(names))
 }

@@ -8,7 +8,7 @@ use crate::ballot::Choice;
 use crate::invalid;
 use crate::record::Proposal;
 use folkmoot_model::scenario::Problems;
-use folkmoot_model::workbook::Workbook;
+use folkmoot_model::table::workbook::Workbook;
 
 /// What any import may expand to, and what each byte of its files adds to that.
 const BASE_BYTES: usize = 300_000_000;

@@ -3,9 +3,9 @@
 //! The file format has only the decimal point, so `1.500` meant as fifteen hundred is read as one and a half. For money and
 //! votes, that deserves a warning.
 
+use crate::problem::Problem;
 use crate::scenario::document::{Document, Node, entries};
 use crate::scenario::file::{Length, Rate};
-use crate::scenario::problem::Problem;
 use crate::scenario::register::Figure;
 use std::ops::Range;
 use toml::de::DeValue;

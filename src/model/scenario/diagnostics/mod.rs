@@ -3,5 +3,4 @@
 pub(super) mod ambiguous_numbers;
 pub(super) mod error_messages;
 pub(super) mod key_examples;
-pub(super) mod problem;
 pub(super) mod syntax_hints;

@@ -1,9 +1,9 @@
 //! The numeric parameters of a scenario, and which of them its author set; the others are implicit assumptions.
 
+use crate::problem::Problems;
 use crate::scenario::document::{Document, Node, in_order, name_of};
 use crate::scenario::file::ratio_of;
 use crate::scenario::file::{Length, Rate};
-use crate::scenario::problem::Problems;
 use crate::scenario::{Scenario, load, set};
 use std::path::Path;
 use toml::de::DeValue;

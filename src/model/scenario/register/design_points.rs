@@ -3,8 +3,8 @@
 use super::Register;
 use super::headers::normalise_heading;
 use super::layout::{Layout, Size};
+use crate::problem::{Problem, Problems, Severity};
 use crate::scenario::ambiguous_numbers::{find_ambiguity_in_text, is_counted};
-use crate::scenario::problem::{Problem, Problems, Severity};
 use crate::scenario::{CATALOGUE, error_messages};
 use crate::table::Figure;
 use std::ops::Range;

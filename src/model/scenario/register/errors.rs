@@ -1,6 +1,6 @@
 //! Errors in an input table, with their places; one that recurs throughout the file is reported once.
 
-use crate::scenario::problem::{Problem, Severity};
+use crate::problem::{Problem, Severity};
 use crate::scenario::report;
 use std::collections::BTreeMap;
 use std::ops::Range;

@@ -1,8 +1,8 @@
 //! Identifies a table's columns: by name, by an export's name for them, or by the user's choice.
 
 use super::Register;
+use crate::problem::{Problem, Severity};
 use crate::scenario::error_messages;
-use crate::scenario::problem::{Problem, Severity};
 use crate::table::Figure;
 use crate::table::currency::Currency;
 

@@ -3,7 +3,7 @@
 use super::errors::{Place, Source};
 use super::grid::{Grid, Row};
 use crate::input::{Limit, MAX_CELLS, TooLarge};
-use crate::scenario::problem::{Problem, Problems};
+use crate::problem::{Problem, Problems};
 use crate::table::{Cells, Rows, Scanner, Score, TableText, Unreadable};
 use std::path::Path;
 use std::sync::Arc;

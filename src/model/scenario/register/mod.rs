@@ -23,8 +23,8 @@ pub use headers::Chosen;
 pub use names::repeated;
 
 use super::error_messages;
-use super::problem::{Problem, Problems, Severity};
 use crate::input::MAX_ROWS;
+use crate::problem::{Problem, Problems, Severity};
 use crate::table::{ColumnNumbers, DecimalMark, MAX_COLUMNS, is_footnote, width_hint};
 use errors::{Fault, Faults, Source, WIDTH};
 use grid::{Grid, Row};
@@ -160,7 +160,7 @@ impl Register {
     /// The name that stands there, on one line.
     pub fn name(&self, row: usize, column: usize) -> String {
         let cell = self.text(row, column);
-        let name = if self.is_workbook { crate::workbook::as_name(cell) } else { cell };
+        let name = if self.is_workbook { crate::table::workbook::as_name(cell) } else { cell };
         name.split_whitespace().collect::<Vec<_>>().join(" ")
     }
 

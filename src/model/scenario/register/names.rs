@@ -2,7 +2,7 @@
 
 use super::headers::{ADDRESS_HEADINGS, is_in_word_list, normalise_heading};
 use super::{NAMED_TWICE, Register};
-use crate::scenario::problem::Severity;
+use crate::problem::Severity;
 use crate::table::is_blank;
 use std::collections::BTreeMap;
 use unicode_normalization::UnicodeNormalization;

@@ -1,8 +1,8 @@
 //! Parses a table's numbers: detects the decimal mark and diagnoses non-numeric cells.
 
 use super::Register;
+use crate::problem::Severity;
 use crate::scenario::ambiguous_numbers::is_thousands;
-use crate::scenario::problem::Severity;
 use crate::table::currency::Currency;
 use crate::table::{ColumnNumbers, DecimalMark, Figure, ROUNDED_HINT, THOUSANDS_HINT, is_missing, is_rounded_by_spreadsheet};
 

@@ -2,7 +2,7 @@
 
 use super::Register;
 use super::names::EXPECTED_MEMBER;
-use crate::scenario::problem::Severity;
+use crate::problem::Severity;
 use crate::table::RowLabel;
 
 /// The amounts of one column, with their running sums.

@@ -1,8 +1,8 @@
 //! Converts durations to ticks, rejecting inexact ones.
 
+use crate::problem::{Problem, Severity};
 use crate::scenario::document::Document;
 use crate::scenario::file::Length;
-use crate::scenario::problem::{Problem, Severity};
 use crate::scenario::report;
 use folkmoot_base::units::{Ticks, gcd};
 

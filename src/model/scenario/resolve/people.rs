@@ -2,8 +2,8 @@
 
 use super::Resolver;
 use super::weight_precision::MAX_DECIMALS;
+use crate::problem::Problem;
 use crate::scenario::file::{Attention, BenefitsFrom, GroupFile, Law, MemberFile, NonNegative, Traits};
-use crate::scenario::problem::Problem;
 use crate::scenario::{
     Body, BodyKind, Distribution, Group, Kind, Lending, MOST_MONEY, Member, NAMED_TWICE, Trust, and_alike, has_deadline, repeated,
 };

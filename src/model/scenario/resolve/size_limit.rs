@@ -1,8 +1,8 @@
 //! Rejects a scenario too large for one run, at the key responsible.
 
+use crate::problem::Problem;
 use crate::scenario::document::Document;
 use crate::scenario::file::ScenarioFile;
-use crate::scenario::problem::Problem;
 use crate::scenario::resource_demand::{Demand, MOST_IDEAS, MOST_MEMORY, MOST_TICKS, MOST_VALUES, Stream, in_bytes, in_digits};
 use crate::scenario::{Group, Membership, Scenario};
 

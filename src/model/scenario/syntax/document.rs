@@ -7,10 +7,10 @@
 //! The edits are texts of their own behind the file's, so that a problem inside one points at it and every other span still
 //! points at the line that the author wrote.
 
+use crate::problem::{Problem, Problems};
 use crate::scenario::error_messages;
 use crate::scenario::file::MECHANISMS;
 use crate::scenario::key_examples::{example, way_out, whole_words};
-use crate::scenario::problem::{Problem, Problems};
 use crate::scenario::syntax_hints::{SyntaxHint, syntax_hint};
 use folkmoot_base::rules::Defect;
 use std::borrow::Cow;

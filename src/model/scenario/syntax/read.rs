@@ -1,10 +1,10 @@
 //! Deserialises the document tree. Each group, body, cell, stream and stage is read separately and reports all its errors.
 
+use crate::problem::{Problem, Problems, Severity};
 use crate::scenario::document::{Document, MOST_STAGES, Node, entries, entry_around};
 use crate::scenario::error_messages::{self, nearest};
 use crate::scenario::file::{ByName, DecisionFile, ScenarioFile, StageFile};
 use crate::scenario::key_examples::example;
-use crate::scenario::problem::{Problem, Problems, Severity};
 use crate::scenario::report;
 use crate::scenario::set::{SECTIONS, SETTINGS};
 use serde::de::DeserializeOwned;

@@ -1,8 +1,8 @@
 //! Keys that an earlier release read and wrote, and that no longer have an effect. They are accepted with a warning, so that stored
 //! scenarios still load.
 
+use crate::problem::{Problem, Severity};
 use crate::scenario::document::Document;
-use crate::scenario::problem::{Problem, Severity};
 use crate::scenario::report;
 use toml::de::DeValue;
 

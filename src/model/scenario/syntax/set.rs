@@ -7,9 +7,9 @@
 //! plan), `unchanged` leaves what is there. A path that ends in `+` adds to the end of a list. A change
 //! that is set to `none` stays, so that others can name it, and never begins. A part of a path that contains dots goes in quotes.
 
+use crate::problem::Problems;
 use crate::scenario::document::{Document, Node, name_of, name_stages, position, split_path};
 use crate::scenario::key_examples::Presence;
-use crate::scenario::problem::Problems;
 use crate::scenario::{error_messages, key_examples};
 use folkmoot_base::written::Length;
 use std::borrow::Cow;

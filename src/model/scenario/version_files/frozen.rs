@@ -1,9 +1,9 @@
 //! Freezes one version of the rules from the start, for the key `under`.
 
 use super::{Editor, declared_changes, with_rules_of};
+use crate::problem::Problem;
 use crate::scenario::document::Document;
 use crate::scenario::file::ScenarioFile;
-use crate::scenario::problem::Problem;
 use crate::scenario::set::NONE;
 use crate::scenario::{ChangeSet, Effect, Movement, error_messages};
 use folkmoot_base::units::ChangeId;

@@ -15,10 +15,10 @@ pub use snapshot::snapshot_text;
 use super::declared::{Declared, declared_changes};
 use super::document::Document;
 use super::file::ScenarioFile;
-use super::problem::{Problem, Problems, Severity};
 use super::resolve::{self, Shared};
 use super::result_tables::Tables;
 use super::{ChangeSet, Scenario, read, set, write};
+use crate::problem::{Problem, Problems, Severity};
 use folkmoot_base::units::{ChangeId, Ratio};
 use order::ChangeOrder;
 

@@ -1,9 +1,9 @@
 //! How changes depend on each other: which sets of them can be in force together, and in which order their edits apply.
 
+use crate::problem::Problem;
 use crate::scenario::ChangeSet;
 use crate::scenario::declared::{Declared, MAX_CHANGES};
 use crate::scenario::document::{Document, split_path};
-use crate::scenario::problem::Problem;
 use folkmoot_base::units::ChangeId;
 
 /// Versions that a scenario may have.

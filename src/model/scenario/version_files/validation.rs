@@ -1,9 +1,9 @@
 //! What a change may edit.
 
 use super::Declared;
+use crate::problem::Problem;
 use crate::scenario::Scenario;
 use crate::scenario::document::{Document, split_path};
-use crate::scenario::problem::Problem;
 
 /// Returns a problem for each edit of something that is fixed for a whole run.
 pub fn uneditable_paths(document: &Document, changes: &[Declared]) -> Vec<Problem> {

@@ -43,6 +43,15 @@ fn what_differs_from_the_manifest_is_named() {
 }
 
 #[test]
+fn exports_beside_a_record_are_named() {
+    let folder = store(&motion_and_survey());
+    fs::write(folder.path().join("new.csv"), "proposal,voter,choice\nLift,Bo,no\n").unwrap();
+    let copy = folkmoot_records::import(&[folder.path().to_owned()], None).unwrap();
+    assert_eq!(copy.summary.warnings, 1);
+    assert!(copy.notes[0].message.ends_with("new.csv`"), "{:?}", copy.notes);
+}
+
+#[test]
 fn a_later_format_and_a_damaged_manifest_are_refused() {
     for (text, cause) in [
         ("format_version = 3\nnew_key = 1", "found format 3"),

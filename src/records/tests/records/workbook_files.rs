@@ -89,7 +89,8 @@ pub fn xlsx_of_rows(sheets: &[(&str, String)], texts: &str, format: &str) -> Vec
     let state = |name: &str| if name.starts_with('.') { "hidden" } else { "visible" };
     let entry =
         |((name, _), id): (&(&str, String), usize)| format!(r#"<sheet name="{name}" state="{}" r:id="r{id}"/>"#, state(name));
-    let workbook = format!("<workbook><sheets>{}</sheets></workbook>", String::from_iter(sheets.iter().zip(0..).map(entry)));
+    let entries = String::from_iter(sheets.iter().zip(0..).map(entry));
+    let workbook = format!(r#"<workbook><sheets>{entries}</sheets><calcPr fullCalcOnLoad="1"/></workbook>"#);
     let styles = String::from_iter(FORMATS.iter().chain(&[164]).map(|id| format!(r#"<xf numFmtId="{id}"/>"#)));
     let styles =
         format!(r#"<s><numFmts><numFmt numFmtId="164" formatCode='{format}'/></numFmts><cellXfs>{styles}</cellXfs></s>"#);

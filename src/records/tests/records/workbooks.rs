@@ -2,7 +2,7 @@
 
 use crate::workbook_files::{Value, cells, in_every_format, ods_cell, ods_of_rows, ods_row, xlsx_of_rows, zip};
 use crate::{import, rows};
-use folkmoot_model::workbook;
+use folkmoot_model::table::workbook;
 use folkmoot_records::{Imported, import_contents};
 
 const VOTES: &str = "proposal,voter,choice,weight\nRoof,Zoë,yes,1.125\nRoof,Bo,no,2.5";
@@ -91,6 +91,16 @@ fn a_cell_is_read_without_its_markup() {
         r#"<office:annotation><text:p>note</text:p></office:annotation>A<text:s text:c="2"/><text:span>&#66;</text:span>"#;
     let row = ods_cell(noted, 2) + r#"<table:covered-table-cell/><table:table-cell table:formula="of:=SUM([.A1])"/>"#;
     assert_eq!(text(&ods_of_rows(&[("Sheet", ods_row(&row, 2))])), ["A  B,A  B,,=SUM([.A1])"; 2].join("\n"));
+}
+
+#[test]
+fn a_formula_without_a_result_is_neither_a_number_nor_a_name() {
+    let row = "<row><c><f>B1+5</f><v>0</v></c><c><v>0</v></c><c><f>B1+5</f><v>5</v></c></row>";
+    assert_eq!(text(&xlsx_of_rows(&[("Sheet", row.to_owned())], "", "")), "=B1+5,0,5");
+    for table in ["proposal,voter,choice\nRoof,#REF!,yes", "proposal,voter,choice\n#N/A,Ash,yes"] {
+        let problems = import_contents(vec![("votes.csv".to_owned(), table.into())]).unwrap_err();
+        assert!(problems.to_string().contains("the error value `#"), "{problems}");
+    }
 }
 
 #[test]

@@ -16,14 +16,12 @@ mod xls;
 mod xlsb;
 mod xlsx;
 
-use crate::input::{MAX_CELL_BYTES, TooLarge};
-use crate::scenario::{Problem, Problems};
+use crate::input::{LARGE_WORKBOOK_HINT, MAX_CELL_BYTES, XLS_SIGNATURE, check_workbook_size};
+use crate::problem::{Problem, Problems};
 use crate::table::MAX_COLUMNS;
 use package::Package;
 use sheets::Sheets;
 pub use values::as_name;
-
-pub(crate) const MAX_FILE_BYTES: usize = 32_000_000;
 
 /// Bytes of all parts, unpacked.
 const MAX_UNPACKED_BYTES: u64 = 200_000_000;
@@ -35,11 +33,6 @@ const MAX_TEXT_BYTES: usize = 64_000_000;
 const MAX_WORKBOOK_CELLS: usize = 5_000_000;
 
 const MAX_SHEETS: usize = 1_000;
-
-const TOO_LARGE_HINT: &str = "remove the sheets, rows and pictures that are not needed, or save the table as `CSV UTF-8`";
-
-const ZIP_SIGNATURE: &[u8] = b"PK\x03\x04";
-const XLS_SIGNATURE: &[u8] = &[0xD0, 0xCF, 0x11, 0xE0];
 
 /// The place of a cell, counted from 0.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -116,26 +109,13 @@ impl Refusal {
             Refusal::Columns => format!("{MAX_COLUMNS} columns"),
             Refusal::Sheets => format!("{MAX_SHEETS} sheets"),
         };
-        problem(&format!("a workbook of at most {limit}"), "more").hint(TOO_LARGE_HINT)
+        problem(&format!("a workbook of at most {limit}"), "more").hint(LARGE_WORKBOOK_HINT)
     }
-}
-
-/// Returns whether the bytes begin like a ZIP archive or an old Excel file.
-pub fn is_workbook(bytes: &[u8]) -> bool {
-    bytes.starts_with(ZIP_SIGNATURE) || bytes.starts_with(XLS_SIGNATURE)
-}
-
-/// Describes a file of more than [`MAX_FILE_BYTES`].
-pub(crate) fn too_large(size: u64) -> TooLarge {
-    let expected = format!("a workbook of at most {} MB", MAX_FILE_BYTES / 1_000_000);
-    TooLarge { expected, found: format!("{size} bytes"), hint: TOO_LARGE_HINT }
 }
 
 /// Reads a workbook, which messages call `shown`.
 pub fn read(bytes: &[u8], shown: &str) -> Result<Workbook, Problems> {
-    if bytes.len() > MAX_FILE_BYTES {
-        return Err(Problem::of_file(shown, too_large(bytes.len() as u64).to_string()).hint(TOO_LARGE_HINT).into());
-    }
+    check_workbook_size(bytes.len() as u64).map_err(|error| Problem::of_file(shown, error.to_string()).hint(error.hint))?;
     read_sheets(bytes).map_err(|refusal| refusal.problem(shown).into())
 }
 

@@ -101,6 +101,7 @@ fn read_shared(package: &mut Package, parts: &Parts, shared: &mut Shared) -> Res
     package.walk(parts.workbook, &mut |node| {
         match node {
             Node::Open("workbookPr", tag) => shared.counts_from_1904 |= ["1", "true"].contains(&tag.text("date1904")?.as_str()),
+            Node::Open("calcPr", tag) => shared.is_uncalculated = ["1", "true"].contains(&tag.text("fullCalcOnLoad")?.as_str()),
             Node::Open("sheet", _) if listed.len() == MAX_SHEETS => return Err(Refusal::Sheets),
             Node::Open("sheet", tag) => {
                 let is_hidden = ["hidden", "veryHidden"].contains(&tag.text("state")?.as_str());
@@ -235,7 +236,9 @@ fn cell_text<'t>(text: &'t Text, kind: &str, style: u32, shared: &'t Shared) -> 
         _ if text.value.len() > MAX_CELL_BYTES => text.value.as_str().into(),
         "str" | "inlineStr" | "is" => unescape_controls(&text.value),
         // A program that writes a workbook may store a formula without its value.
-        _ if value.is_empty() => text.formula.as_deref().unwrap_or_default().into(),
+        _ if value.is_empty() || value == "0" && shared.is_uncalculated && text.formula.is_some() => {
+            text.formula.as_deref().unwrap_or_default().into()
+        }
         "s" => shared.text(parse_count(value)?)?.into(),
         "b" => if value == "0" || value.eq_ignore_ascii_case("false") { "false" } else { "true" }.into(),
         "d" => format_iso_date(value),

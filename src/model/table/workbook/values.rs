@@ -62,6 +62,8 @@ impl Meaning {
 pub(super) struct Shared {
     /// Whether day 0 is 1 January 1904.
     pub counts_from_1904: bool,
+    /// Whether the program that wrote the file left its formulas to be calculated on opening. It may have stored 0 for each.
+    pub is_uncalculated: bool,
     formats: BTreeMap<u32, Meaning>,
     /// The id of each style's format.
     styles: Vec<u32>,

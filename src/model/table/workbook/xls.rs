@@ -58,7 +58,7 @@ impl Records<'_> {
     }
 
     /// Moves to the continuation of a record that is used up, and returns whether there is one.
-    fn resume(&mut self) -> bool {
+    fn enter_continuation(&mut self) -> bool {
         self.fields.0.is_empty() && self.rest.0.starts_with(&CONTINUATION.to_le_bytes()) && self.advance().is_ok()
     }
 
@@ -67,7 +67,7 @@ impl Records<'_> {
             n_bytes -= self.fields.take(n_bytes.min(self.fields.0.len()))?.len();
             if n_bytes == 0 {
                 return Ok(());
-            } else if !self.resume() {
+            } else if !self.enter_continuation() {
                 return Err(Refusal::Damaged);
             }
         }
@@ -91,7 +91,7 @@ impl Records<'_> {
         let mut units: Vec<u16> = Vec::new();
         while units.len() < length {
             // Each continuation says anew whether a character has one byte or two.
-            if self.resume() {
+            if self.enter_continuation() {
                 flags = self.fields.u8()?;
             } else {
                 units.push(if flags & 1 != 0 { self.fields.u16()? } else { self.fields.u8()?.into() });
@@ -146,7 +146,7 @@ fn read_shared(records: &mut Records, shared: &mut Shared) -> Result<Vec<Listed>
                 // They are in Unicode, even where a program has added them to an old workbook.
                 let encoding = records.encoding.take();
                 records.skip(8)?;
-                while !records.fields.0.is_empty() || records.resume() {
+                while !records.fields.0.is_empty() || records.enter_continuation() {
                     shared.add_text(&records.text()?)?;
                 }
                 records.encoding = encoding;
