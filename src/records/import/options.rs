@@ -53,6 +53,22 @@ pub fn items(text: &str, mapping: &Mapping) -> Vec<String> {
     }
 }
 
+/// Returns the items of a cell such as `1. Oak 2. Pine`.
+fn numbered_items(text: &str) -> Option<Vec<String>> {
+    let mark = ['.', ')'].into_iter().find(|mark| text.starts_with(&format!("1{mark} ")))?;
+    let (mut items, mut rest) = (Vec::<String>::new(), Vec::new());
+    for word in text.split_whitespace().skip(1) {
+        if word.strip_suffix(mark).and_then(number) == Some(items.len() + 2) {
+            items.push(std::mem::take(&mut rest).join(" "));
+        } else {
+            rest.push(word);
+        }
+    }
+    items.push(rest.join(" "));
+    let items = Vec::from_iter(items.iter().map(|item| item.trim_end_matches([',', ';']).to_owned()));
+    items.iter().all(|item| !item.is_empty()).then_some(items)
+}
+
 /// The options of one poll.
 pub struct Options<'m> {
     pub labels: Vec<String>,
@@ -61,6 +77,8 @@ pub struct Options<'m> {
     is_declared: bool,
     /// Whether a number is an option's position, rather than its label.
     is_numbered: bool,
+    /// Whether cells are rankings such as `1. Oak 2. Pine`, so that `1. Oak` is no label.
+    has_numbered_lists: bool,
     /// All cells and declared labels.
     singles: BTreeSet<String>,
     /// In how many different cells each item between commas occurs.
@@ -84,25 +102,39 @@ impl<'m> Options<'m> {
             let numbers = || all.iter().filter(|item| number(item).is_some());
             numbers().all(|item| is_within(item, labels.len())) || numbers().any(|item| !by_label.contains_key(item))
         };
+        let has_numbered_lists =
+            mapping.separator().is_none() && cells.iter().filter_map(|cell| numbered_items(cell)).any(|items| items.len() > 1);
         let cells = BTreeSet::from_iter(cells.iter().map(|cell| identity(cell)));
         let mut n_cells = BTreeMap::new();
         for item in cells.iter().flat_map(|cell| split(cell, ",")) {
             *n_cells.entry(item.to_owned()).or_default() += 1;
         }
         let singles = cells.into_iter().chain(by_label.keys().cloned()).collect();
-        Options { is_declared: !labels.is_empty(), labels, by_label, is_numbered, singles, n_cells, doubtful: None, mapping }
+        Options {
+            is_declared: !labels.is_empty(),
+            labels,
+            by_label,
+            is_numbered,
+            has_numbered_lists,
+            singles,
+            n_cells,
+            doubtful: None,
+            mapping,
+        }
     }
 
     pub fn read(&mut self, text: &str) -> Result<Choice, Fault> {
         let is_label = self.is_declared && self.by_label.contains_key(&identity(text));
-        let items = if is_label { vec![text.to_owned()] } else { items(text, self.mapping) };
+        let ranking = (self.has_numbered_lists && !is_label).then(|| numbered_items(text)).flatten();
+        let is_ranked = ranking.is_some() || self.mapping.has_ranked_lists();
+        let items = if is_label { vec![text.to_owned()] } else { ranking.unwrap_or_else(|| items(text, self.mapping)) };
         let choice = match (&items[..], Choice::parse_options(text)) {
             ([], _) => Choice::Invalid,
             ([_], Some(formula)) if self.is_numbered && !is_label && names_several_options(text) => formula,
             ([item], _) => Choice::Approved(vec![self.option(item)?]),
             (several, _) => {
                 let options = several.iter().map(|item| self.option(item)).collect::<Result<_, _>>()?;
-                if self.mapping.has_ranked_lists() { Choice::Ranked(options) } else { Choice::Approved(options) }
+                if is_ranked { Choice::Ranked(options) } else { Choice::Approved(options) }
             }
         };
         check(&choice, if self.is_declared { self.labels.len() } else { MAX_OPTIONS })?;

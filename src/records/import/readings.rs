@@ -4,6 +4,7 @@ use super::choices::{self, Reading};
 use super::draft::{Draft, Mark, ProposalDraft};
 use super::mapping::{Mapping, Repeats};
 use super::options::{self, Fault, MAX_OPTIONS, Options, list_hint, names_several_options};
+use super::source::line;
 use super::words::Meaning;
 use crate::ballot::{Answer, Choice};
 use crate::record::Proposal;
@@ -18,6 +19,9 @@ pub const MAX_PROBLEMS: usize = 10;
 
 /// The words for a ballot that is cast, but for nothing.
 const INVALID: [&str; 3] = ["invalid", "spoilt", "spoiled"];
+
+/// What marks an option on a ballot paper.
+const TICKS: [&str; 4] = ["x", "X", "✓", "✔"];
 
 /// A mark, with the position of its first row on a proposal.
 struct Seen<'d> {
@@ -41,6 +45,9 @@ pub fn read(listed: &mut ProposalDraft, mapping: &Mapping, draft: &mut Draft) ->
     proposal.is_poll |= shows_poll(proposal, &seen, mapping);
     let answers = mapping.words.answers_of(&proposal.options).filter(|_| !proposal.is_poll);
     let cells = Vec::from_iter(seen.iter().filter_map(|seen| seen.cell).filter(|cell| plain_reading(cell, mapping).is_none()));
+    if let Some(problem) = find_ticks(proposal, &seen, &cells, mapping, draft) {
+        return Err(vec![problem]);
+    }
     let mut poll = (proposal.is_poll && !cells.is_empty()).then(|| Options::new(proposal.options.clone(), &cells, mapping));
     for seen in &seen {
         let reading = match (seen.cell, &mut poll) {
@@ -144,16 +151,37 @@ fn read_cell(
         _ => {}
     }
     let n_options = if proposal.options.is_empty() { MAX_OPTIONS } else { proposal.options.len() };
-    let hint = "list it under `[words]` in the mapping, as `yes`, `no`, `abstain`, `absent` or `not_a_member`; under `[ballots]`, \
-                `polls = true` reads words as options, and `ignore` skips rows and columns of a wide table";
     match choices::read_text(cell, proposal, answers, mapping) {
-        None => Err(Fault { expected: "a known choice".to_owned(), hint: hint.to_owned() }),
+        None => {
+            let hint = format!(
+                "list it under `[words]` in the mapping, as `yes`, `no`, `abstain`, `absent` or `not_a_member`; under `[ballots]`, {} \
+                 reads its words as options, `polls = true` those of all proposals, and `ignore` skips rows and columns of a wide table",
+                line("polls", [proposal.id.as_str()])
+            );
+            Err(Fault { expected: "a known choice".to_owned(), hint })
+        }
         Some(Reading::Cast(Choice::Unknown)) => {
             Err(Fault { expected: format!("options from 1 to {n_options}"), hint: options::SPOILT_HINT.to_owned() })
         }
         Some(Reading::Cast(choice)) => options::check(&choice, n_options).map(|()| Reading::Cast(choice)),
         Some(other) => Ok(other),
     }
+}
+
+/// Finds a wide table's column of nothing but ticks. It may be a motion or an option, but is no poll with the option `x`.
+fn find_ticks(proposal: &Proposal, seen: &[Seen], cells: &[&str], mapping: &Mapping, draft: &Draft) -> Option<Problem> {
+    let tick = *cells.first().filter(|_| proposal.options.is_empty() && mapping.words.of_other_words().is_none())?;
+    let position = seen.iter().find(|seen| seen.cell == Some(tick))?.position;
+    let is_ticked = cells.iter().all(|cell| TICKS.contains(cell) && mapping.words.known(cell).is_none());
+    (is_ticked && draft.sources.of(position).is_wide()).then(|| {
+        let hint = format!(
+            "if it is a motion, add {} under `[words]` in the mapping, without `polls`; for one poll, join the columns into cells such \
+             as `Oak; Pine`, and add `separator = \";\"` under `[ballots]`",
+            line("yes", [tick])
+        );
+        let message = format!("expected a known choice on `{}`, found `{tick}`", proposal.id);
+        Problem::of_file(&draft.sources.place(position), message).hint(hint)
+    })
 }
 
 /// Finds a choice among options on a proposal whose other ballots say yes or no.

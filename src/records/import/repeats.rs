@@ -3,14 +3,16 @@
 
 use super::choices::Reading;
 use super::draft::{Draft, Entry, ProposalDraft};
+use super::key::OWN;
 use super::mapping::{BallotColumns, Mapping, Repeats};
 use super::readings::Readings;
 use super::reused_ids;
-use super::source::line;
+use super::source::{Layout, line};
 use super::summary::{Dropped, ImportSummary};
 use crate::amount::Amount;
 use crate::ballot::{Ballot, Choice};
 use crate::moment::Moment;
+use crate::table::plain_name;
 use folkmoot_model::scenario::Problems;
 
 /// Rows from which a name is taken for a placeholder, if it is on all rows of a proposal, and if it is on most.
@@ -95,10 +97,27 @@ pub fn is_later(later: &Entry, earlier: &Entry) -> bool {
     }
 }
 
+/// Returns whether the earlier of two rows has only the date of the later one, and so may have come after it.
+fn lacks_time_of_day(earlier: &Entry, later: &Entry) -> bool {
+    matches!((earlier.time, later.time), (Some(Moment::Time(day)), Some(Moment::Time(time))) if day == time - time.rem_euclid(86_400))
+}
+
 /// Returns whether two weights are the same but for rounding: CSV and JSON exports print different numbers of digits.
 fn is_same_weight(one: &Entry, other: &Entry) -> bool {
     let is_close = |(one, other): (Amount, Amount)| one.0.abs_diff(other.0) <= one.0 / 1_000_000_000;
     one.weight == other.weight || one.weight.zip(other.weight).is_some_and(is_close)
+}
+
+/// Offers the line for a column whose heading says that it ranks or scores the option of its row.
+fn valued_marks(layout: &Layout) -> Option<String> {
+    layout.unread.iter().find_map(|heading| {
+        let key = match plain_name(heading).as_str() {
+            "rank" | "ranking" | "preference" => "rank",
+            "score" | "points" => "score",
+            _ => return None,
+        };
+        Some(format!("{} for a row for each mark", line(key, [heading.as_str()])))
+    })
 }
 
 /// The ballots of one voter on one proposal, by time and then by position. There is at least one.
@@ -158,10 +177,14 @@ impl<'e> Voter<'_, 'e> {
         let differs_elsewhere =
             layouts.is_some_and(|(one, other)| earlier.other_cells != later.other_cells && one.unread == other.unread);
         let has_other_weight = !is_same_weight(earlier, later);
-        if is_later(later, earlier) {
+        if is_later(later, earlier) && (is_same_choice || layouts.is_none() || !lacks_time_of_day(earlier, later)) {
             let (layout, _) = layouts?;
-            let proxies = (layout.has_proxies && differs_elsewhere).then_some("two with different proxies");
-            has_other_weight.then_some("two with different weights").or(proxies)
+            match (layout.has_proxies, &layout.personal) {
+                _ if has_other_weight => Some("two with different weights"),
+                (true, None) if differs_elsewhere => Some("two with different proxies"),
+                (_, Some(_)) if differs_elsewhere => Some("two that seem to be of different people"),
+                _ => None,
+            }
         } else if !is_same_choice {
             Some("two with different choices, and no later time")
         } else if is_same_time && !is_one_table && (layouts.is_none() || !has_other_weight) {
@@ -237,14 +260,26 @@ impl<'e> Voter<'_, 'e> {
         let files = one.token_against(other);
         let mut lines = Vec::from_iter(files.map(|token| format!("{} for two decisions", other.proposal_line(token))));
         if let Some(layout) = other.layout.as_ref().filter(|_| files.is_none()) {
-            lines.extend(self.is_poll.then(|| "`repeats = \"marks\"` for a row for each mark".to_owned()));
-            if !layout.unread.is_empty() {
-                let column = if let [only] = &layout.unread[..] { only.as_str() } else { "COLUMN" };
-                let voter = line("voter", layout.voter.iter().map(String::as_str).chain([column]));
-                lines.push(format!("{} for proxies", line("on_behalf_of", [column])));
-                lines.push(format!("{voter} for two members"));
-                lines.push(format!("{} for two decisions", other.proposal_line(column)));
-                lines.push(format!("{} for times", line("time", [column])));
+            let only = if let [only] = &layout.unread[..] { Some(only) } else { None };
+            let column = layout.personal.as_ref().or(only).map_or("COLUMN", String::as_str);
+            if layout.voter.iter().any(|part| part == OWN) {
+                // The rows are proposals, so it is their id that repeats.
+                let apart = other.proposal_line(column);
+                return format!(
+                    "give each row an id of its own, or under `[ballots]` in a mapping, add {apart} for two decisions, or \
+                     `repeats = \"last\"` if the last row counts"
+                );
+            } else if let Some(marks) = valued_marks(layout).filter(|_| self.is_poll) {
+                lines.push(marks);
+            } else {
+                lines.extend(self.is_poll.then(|| "`repeats = \"marks\"` for a row for each mark".to_owned()));
+                if !layout.unread.is_empty() {
+                    let voter = line("voter", layout.voter.iter().map(String::as_str).chain([column]));
+                    lines.push(format!("{voter} for two members"));
+                    lines.push(format!("{} for proxies", line("on_behalf_of", [column])));
+                    lines.push(format!("{} for two decisions", other.proposal_line(column)));
+                    lines.extend(layout.personal.is_none().then(|| format!("{} for times", line("time", [column]))));
+                }
             }
             lines.push(format!("{} for secret ballots", line("anonymous", [self.name()])));
         }

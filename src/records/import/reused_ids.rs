@@ -6,7 +6,7 @@ use super::repeats::{Vote, is_later};
 use crate::moment::Moment;
 use crate::record::ANONYMOUS;
 use folkmoot_model::scenario::Problems;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Ids with this many letters and digits in a row are hashes, which nobody uses twice.
 const MIN_HASH_LENGTH: usize = 32;
@@ -110,6 +110,14 @@ fn two_files<'e>(votes: &[Vote<'e>], draft: &Draft) -> Option<Sign<'e>> {
     {
         return sign("secret ballots in two files, which may be copies", first, other);
     }
+    let tables = BTreeMap::from_iter(votes.iter().rev().map(|vote| (table(vote.entry), vote.entry)));
+    let undated = tables.values().filter(|entry| entry.time.is_none() && draft.sources.of(entry.position).layout.is_some());
+    let mut years = undated.filter_map(|entry| Some((year_in_name(&draft.sources.of(entry.position).file)?, *entry)));
+    if let Some((year, first)) = years.next()
+        && let Some((_, other)) = years.find(|(other, _)| *other != year)
+    {
+        return sign("files with different years in their names", first, other);
+    }
     let is_copy = |pair: &[Vote]| {
         let (one, other) = (pair[0].entry, pair[1].entry);
         one.voter == other.voter && one.time == other.time && pair[0].choice == pair[1].choice && table(one) != table(other)
@@ -121,7 +129,6 @@ fn two_files<'e>(votes: &[Vote<'e>], draft: &Draft) -> Option<Sign<'e>> {
         let is_other = is_roll && votes.windows(2).filter(|pair| is_copy(pair)).count() < n_in(one).min(n_in(other));
         return if is_other { sign("two files with some of the same voters", one.entry, other.entry) } else { None };
     }
-    let tables = BTreeMap::from_iter(votes.iter().rev().map(|vote| (table(vote.entry), vote.entry)));
     let mut by_name = BTreeMap::new();
     tables.into_values().find_map(|entry| {
         let file = draft.sources.of(entry.position).file.as_str();
@@ -129,6 +136,11 @@ fn two_files<'e>(votes: &[Vote<'e>], draft: &Draft) -> Option<Sign<'e>> {
         let [one, other] = [first_file, file].map(|file| std::path::Path::new(file).parent());
         if one == other { None } else { sign("files of one name in two folders", first, entry) }
     })
+}
+
+fn year_in_name(file: &str) -> Option<u32> {
+    let numbers = text_of_token(FILE, file)?.rsplit(|c: char| !c.is_ascii_digit()).filter(|digits| digits.len() == 4);
+    numbers.filter_map(|digits| digits.parse().ok()).find(|year| (1900..2100).contains(year))
 }
 
 /// Finds so many voters who vote again, after all of them have voted once, that it is no change of mind.
@@ -144,8 +156,11 @@ fn second_roll_call<'e>(votes: &[Vote<'e>]) -> Option<Sign<'e>> {
     let last_day_before = twice.iter().filter_map(|(first, _)| day_of(first.entry)).max();
     let days = day_of(later).zip(last_day_before).map_or(0, |(later, earlier)| later - earlier);
     let is_any_unchanged = twice.iter().any(|(first, second)| first.choice == second.choice);
+    let n_days = BTreeSet::from_iter(twice.iter().filter_map(|(_, second)| day_of(second.entry))).len();
     let is_roll_call = match twice.len() {
         1 => days >= MONTH && n_after > 1,
+        // Each changes their mind on a day of their own.
+        n if n == n_days && days < MONTH && !is_any_unchanged => false,
         n if days >= WEEK => 4 * n >= n_before,
         n if days > 0 => 3 * n > 2 * n_before || is_any_unchanged && 2 * n >= n_before,
         n => n > 2 && 3 * n > 2 * voters().count(),

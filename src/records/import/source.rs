@@ -24,6 +24,8 @@ pub struct Layout {
     pub is_wide: bool,
     /// Whether a column speaks of proxies, so that a voter's later row may be somebody else's ballot.
     pub has_proxies: bool,
+    /// The first unread column that tells two members of one name apart.
+    pub personal: Option<String>,
 }
 
 /// Numbers the rows of all tables in one sequence.

@@ -1,6 +1,6 @@
 //! What the words for choices and outcomes mean: as the mapping says, or else as is usual.
 
-use super::mapping::{ChoiceWords, OutcomeWords, Words};
+use super::mapping::{ChoiceWords, Mapping, OutcomeWords, Words};
 use crate::ballot::Answer;
 use crate::record::Outcome;
 
@@ -38,6 +38,10 @@ const USUAL_OUTCOMES: [&str; 5] = [
     "cancelled|canceled|withdrawn",
     "|closed|finished",
 ];
+
+/// Words that change no outcome, as in `Motion carried unanimously`.
+const BESIDE_OUTCOMES: [&str; 11] =
+    ["", "motion", "resolution", "unanimously", "by", "a", "majority", "as", "amended", "nem", "con"];
 
 fn listed(lists: [&Words; 5], word: &str) -> Option<usize> {
     lists.iter().position(|list| list.contains(word))
@@ -91,6 +95,31 @@ impl OutcomeWords {
     /// Returns the meaning of a word, if it has one; that may be that the outcome is not stated.
     pub fn meaning(&self, word: &str) -> Option<Option<Outcome>> {
         let lists = [&self.passed, &self.failed, &self.open, &self.cancelled, &self.unknown];
-        listed(lists, word).or_else(|| usual(USUAL_OUTCOMES, word)).or_else(|| listed(lists, ANY_OTHER)).map(|at| OUTCOMES[at])
+        let at = listed(lists, word).or_else(|| usual(USUAL_OUTCOMES, word)).or_else(|| listed(lists, ANY_OTHER));
+        at.map(|at| OUTCOMES[at]).or_else(|| outcome_of_phrase(word).map(Some))
+    }
+}
+
+/// Reads what minutes write, such as `Carried unanimously`, `Lost (2-5)` or `Not carried`.
+fn outcome_of_phrase(text: &str) -> Option<Outcome> {
+    let text = text.to_lowercase();
+    let outcome = |word| OUTCOMES[usual(USUAL_OUTCOMES, word)?];
+    match Vec::from_iter(text.split(|c: char| !c.is_alphabetic()).filter(|word| !BESIDE_OUTCOMES.contains(word)))[..] {
+        [word] => outcome(word),
+        ["not", word] => {
+            (outcome(word)? == Outcome::Passed && !["queued", "executed", "enacted"].contains(&word)).then_some(Outcome::Failed)
+        }
+        _ => None,
+    }
+}
+
+impl Mapping {
+    /// Returns the meaning of a cell among the ballots that states an outcome, for which yes and no will do.
+    pub fn outcome(&self, text: &str) -> Option<Option<Outcome>> {
+        self.outcomes.meaning(text).or_else(|| match self.words.known(text)? {
+            Meaning::Cast(Answer::Yes) => Some(Some(Outcome::Passed)),
+            Meaning::Cast(Answer::No) => Some(Some(Outcome::Failed)),
+            _ => None,
+        })
     }
 }

@@ -21,6 +21,7 @@ pub struct Survey {
     has_day_numbers: OnceCell<bool>,
     has_fractions: OnceCell<bool>,
     has_one_zone: OnceCell<bool>,
+    has_only_percentages: OnceCell<bool>,
     pub clock: OnceCell<Clock>,
     /// Whether a cell such as `1.125` has turned out to be a fraction, so that the next ones need no examination.
     pub has_decimal_point: Cell<bool>,
@@ -39,7 +40,7 @@ pub enum Clock {
 
 impl Table<'_> {
     /// Visits rows while `visit` returns true, and returns whether it always did.
-    fn all(&self, mut visit: impl FnMut(&Row) -> bool) -> bool {
+    pub fn all(&self, mut visit: impl FnMut(&Row) -> bool) -> bool {
         let mut holds = true;
         // An error is reported when the rows are read in earnest.
         let _ = self.for_each(|row| {
@@ -102,6 +103,11 @@ impl Table<'_> {
     pub(super) fn has_fractions(&self, column: usize) -> bool {
         let is_fraction = |cell: &str| cell.contains('.') && cell.parse::<f64>().is_ok() && super::row::whole(cell).is_none();
         *self.surveys[column].has_fractions.get_or_init(|| !self.all(|row| !is_fraction(row.text(column))))
+    }
+
+    pub(super) fn has_only_percentages(&self, column: usize) -> bool {
+        let is_percentage = |cell: &str| cell.ends_with('%') || is_missing(cell);
+        *self.surveys[column].has_only_percentages.get_or_init(|| self.all(|row| is_percentage(row.text(column))))
     }
 
     /// Returns the orders of day, month and year that fit all dates of a column; if several do, those that fit the whole table.

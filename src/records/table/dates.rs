@@ -190,6 +190,18 @@ fn leading_number(text: &str, max_digits: usize) -> Option<(u32, &str)> {
     Some((digits.parse().ok().filter(|_| digits.len() <= max_digits)?, rest))
 }
 
+/// Reads a time of day without a date, such as `18:00`, `6pm` or `9.30`, as seconds since midnight.
+pub fn time_of_day(text: &str) -> Option<u32> {
+    let whole = |text: &str| clock(text).filter(|(_, rest)| rest.is_empty()).map(|(seconds, _)| seconds);
+    let (hour, rest) = leading_number(text, 2)?;
+    match rest.strip_prefix('.') {
+        // A spreadsheet's `0.25` is a quarter of a day.
+        Some(rest) if hour > 0 && rest.bytes().take_while(u8::is_ascii_digit).count() == 2 => whole(&format!("{hour}:{rest}")),
+        None if rest.trim_start().starts_with(char::is_alphabetic) => whole(&format!("{hour}:00{rest}")),
+        _ => whole(text),
+    }
+}
+
 /// Splits off a time of day, as seconds since midnight.
 fn clock(text: &str) -> Option<(u32, &str)> {
     let (hour, rest) = leading_number(text, 2)?;

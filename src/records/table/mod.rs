@@ -9,7 +9,7 @@ mod sections;
 mod skipped;
 mod times;
 
-pub use dates::{Orders, Written};
+pub use dates::{Orders, Written, time_of_day};
 pub use folkmoot_model::table::Score;
 pub use json::{parse_list, parse_objects};
 pub use row::Row;

@@ -49,7 +49,17 @@ impl Row<'_> {
 
     /// Reads a number of votes, given in units of `10^-decimals`.
     pub fn amount(&self, column: impl Into<Option<usize>>, decimals: u32) -> Result<Option<Amount>, Problems> {
+        self.filled(column.into()).map_or(Ok(None), |(column, text)| self.amount_of(column, text, decimals))
+    }
+
+    /// Reads a voter's [`Row::amount`]. In a column of percentages, `12.5%` is 12.5 votes.
+    pub fn weight(&self, column: impl Into<Option<usize>>, decimals: u32) -> Result<Option<Amount>, Problems> {
         let Some((column, text)) = self.filled(column.into()) else { return Ok(None) };
+        let share = text.strip_suffix('%').filter(|_| self.table.has_only_percentages(column));
+        self.amount_of(column, share.map_or(text, str::trim_end), decimals)
+    }
+
+    fn amount_of(&self, column: usize, text: &str, decimals: u32) -> Result<Option<Amount>, Problems> {
         if text.bytes().nth_back(2) == Some(b'+') && is_rounded_by_spreadsheet(text) {
             self.warn_of_rounding(column);
         }

@@ -1,7 +1,7 @@
 //! Reads a cell as a time: a date, a Unix time, a spreadsheet's day number or a block.
 
 use super::columns::Clock;
-use super::dates::{Orders, Written, Zone};
+use super::dates::{Orders, Written, Zone, time_of_day};
 use super::{Row, Writer, plain_name};
 use crate::moment::Moment;
 use folkmoot_model::scenario::Problems;
@@ -9,6 +9,9 @@ use folkmoot_model::table::Figure;
 
 const FORMAT_HINT: &str =
     "write `2024-01-31 18:00`, or put its format at the top of the mapping: `time_format = \"%d/%m/%Y %H:%M\"`";
+
+const CLOCK_HINT: &str = "a time of day needs a date: under `[ballots]` in a mapping, name a column of dates as `time` and this one \
+                          as `time_of_day`, or name this one only under `ignore`";
 
 const ORDER_HINT: &str = "its column does not show the order of day, month and year; put it at the top of the mapping: \
                           `time_format = \"%d/%m/%Y\"` or `time_format = \"%m/%d/%Y\"`";
@@ -37,7 +40,8 @@ impl Row<'_> {
                 None => Moment::of_digits(text),
             }
         };
-        moment.map(Some).ok_or_else(|| self.error(column, "a date or time", FORMAT_HINT))
+        let hint = || if time_of_day(text).is_some() { CLOCK_HINT } else { FORMAT_HINT };
+        moment.map(Some).ok_or_else(|| self.error(column, "a date or time", hint()))
     }
 
     /// Reads the number of a block, or a position in one.

@@ -4,12 +4,15 @@ use crate::import::key::{FILE, Key, OWN};
 use crate::import::mapping::{BallotColumns, HolderColumns, ProposalColumns, Setting};
 use crate::table::{Table, plain_name};
 
-const PROPOSAL: [&str; 4] = ["proposal", "proposalid", "motion", "resolution"];
-const VOTER: [&str; 2] = ["voter", "member"];
-const HOLDER: [&str; 5] = ["voter", "member", "holder", "shareholder", "name"];
-const CHOICE: [&str; 2] = ["choice", "vote"];
+const PROPOSAL: [&str; 6] = ["proposal", "proposalid", "motion", "resolution", "motionno.", "resolutionno."];
+const VOTER: [&str; 7] = ["voter", "member", "holder", "shareholder", "votername", "membername", "name"];
+const CHOICE: [&str; 3] = ["choice", "vote", "votecast"];
 pub const WEIGHT: [&str; 2] = ["weight", "shares"];
 const ON_BEHALF_OF: [&str; 4] = ["onbehalfof", "proxyfor", "asproxyfor", "votingonbehalfof"];
+
+/// Headings of what two members of one name do not share.
+const PERSONAL: &str = "email|emailaddress|address|phone|flat|flatno|unit|unitno|apartment|lot|plot|account|memberid|memberno|\
+                        membernumber|membershipno|membershipnumber|voterid";
 
 /// Headings that can only mean when a row was submitted, even in a wide table.
 const TIMESTAMP: [&str; 8] =
@@ -36,6 +39,11 @@ fn completed(key: &Key, heading: impl FnOnce() -> Option<String>) -> Option<Key>
 /// Returns whether a heading speaks of proxies.
 pub fn is_about_proxies(heading: &str) -> bool {
     ["proxy", "proxies", "behalf", "represent", "delegator", "votingfor"].iter().any(|word| plain_name(heading).contains(word))
+}
+
+pub fn is_personal(heading: &str) -> bool {
+    let name = plain_name(heading);
+    PERSONAL.split('|').any(|personal| personal == name.trim_end_matches('.'))
 }
 
 impl BallotColumns {
@@ -153,7 +161,7 @@ impl HolderColumns {
             });
         }
         let has_ballots = [&PROPOSAL[..], &CHOICE, &["support", "answer", "ballot"]].iter().any(|names| guess(names).is_some());
-        let voter = completed(&self.voter, || guess(&HOLDER)).filter(|_| !has_ballots)?;
+        let voter = completed(&self.voter, || guess(&VOTER)).filter(|_| !has_ballots)?;
         Some(HolderColumns { voter, weight: Some(weight?), ..self.clone() })
     }
 }

@@ -1,18 +1,14 @@
 //! Reads a table with a row for each ballot, or for each mark on a ballot.
 
-use super::position;
 use super::rows::{RowReader, ignoring, is_among};
+use super::{position, proxies, scopes};
 use crate::ballot::Answer;
-use crate::import::draft::{Draft, Entry, Known, Mark, Scope};
+use crate::import::draft::{Draft, Entry, Known, Mark, update};
 use crate::import::mapping::{BallotColumns, Mapping, is_same_value};
 use crate::import::source::line;
 use crate::import::words::Meaning;
-use crate::table::{Row, Table, plain_name};
+use crate::table::{Row, Table};
 use folkmoot_model::scenario::Problems;
-
-/// Headings of columns that have one value for each decision, as [`plain_name`] spells them.
-const SCOPES: &str = "meeting|meetingid|meetingdate|agm|round|contract|contractaddress|governor|dao|space|space.id|spaceid|\
-                      year|sitting|assembly|proposaltitle|motiontitle|motiontext|question";
 
 /// `unread`: the columns that nothing names.
 pub fn read(
@@ -23,11 +19,13 @@ pub fn read(
     draft: &mut Draft,
 ) -> Result<(), Problems> {
     let reader = RowReader::new(table, columns, unread, mapping, draft);
-    reader.note_unread(table, unread, draft);
+    proxies::check(table, columns, &reader)?;
+    let is_stated = mapping.proposals.as_ref().is_some_and(|listed| listed.outcome.is_some());
+    let result = table.find(&["result", "outcome"]).filter(|at| unread.contains(at) && !is_stated && !mapping.is_stored);
+    reader.note_unread(table, &Vec::from_iter(unread.iter().copied().filter(|at| Some(*at) != result)), draft);
     let [choice, agrees_with] = [&columns.choice, &columns.agrees_with].map(|heading| position(table, heading));
     let value = position(table, &columns.rank).or(position(table, &columns.score));
-    let is_scope = |at: &usize| !mapping.is_stored && SCOPES.split('|').any(|name| name == plain_name(&table.columns[*at]));
-    let scopes = Vec::from_iter(unread.iter().copied().filter(is_scope));
+    let scopes = if mapping.is_stored { Vec::new() } else { scopes::find(table, unread) };
     // In a record's own table an empty choice is one that is not known.
     let is_mapped = !mapping.is_stored && mapping.ballots.as_ref().is_some_and(|ballots| ballots.choice.is_some());
     let blank = if is_mapped { Known::Absent } else { Known::Unreadable };
@@ -53,7 +51,8 @@ pub fn read(
         let entry = reader.entry(row, draft)?;
         let proposal = draft.proposal_position(&reader.proposal.read(row, "", entry.time)?);
         let voter = reader.voter(row, "", entry.time, draft)?.unwrap_or_else(|| draft.anonymous_voter());
-        scopes.iter().try_for_each(|column| check_scope(table, row, *column, proposal, draft))?;
+        scopes.iter().try_for_each(|column| scopes::check(table, row, *column, proposal, draft))?;
+        result.map_or(Ok(()), |column| read_outcome(table, row, column, proposal, mapping, draft))?;
         let mark = draft.mark(mark, || row.place());
         draft.proposals[proposal].entries.push(Entry { voter, mark, ..entry });
         Ok(())
@@ -70,21 +69,29 @@ fn skips_result(table: &Table, voter: &str, columns: &BallotColumns, draft: &mut
     is_result
 }
 
-/// Refuses a row whose meeting, contract or title is not that of the proposal's earlier rows.
-fn check_scope(table: &Table, row: &Row, column: usize, proposal: usize, draft: &mut Draft) -> Result<(), Problems> {
-    let (heading, value) = (&table.columns[column], row.text(column));
-    let listed = &mut draft.proposals[proposal];
-    match listed.scopes.iter().find(|scope| scope.heading.eq_ignore_ascii_case(heading)) {
-        _ if value.is_empty() => {}
-        None => listed.scopes.push(Scope { heading: heading.clone(), value: value.to_owned(), place: row.place() }),
-        Some(first) if first.value.eq_ignore_ascii_case(value) => {}
-        Some(first) => {
-            let expected = format!("one decision with the id `{}`", listed.proposal.id);
-            let found = format!("`{}` under `{heading}` at {} and `{value}` at {}", first.value, first.place, row.place());
-            let (apart, together) = (draft.sources.current().proposal_line(heading), ignoring(table, column));
-            let hint = format!("under `[ballots]` in a mapping, {apart} tells them apart, and {together} makes them one");
-            return Err(crate::invalid(&row.place(), &expected, &found, &hint));
-        }
+/// Reads the outcome that a ballot's row states. The column was only guessed, so an unknown word is no error.
+fn read_outcome(
+    table: &Table,
+    row: &Row,
+    column: usize,
+    proposal: usize,
+    mapping: &Mapping,
+    draft: &mut Draft,
+) -> Result<(), Problems> {
+    let Some(outcome) = mapping.outcome(row.text(column)) else {
+        let message = format!("not checking the outcomes under `{}` whose words are not known", table.columns[column]);
+        let hint = format!("list them under `[outcomes]` in a mapping, or add {} under `[ballots]`", ignoring(table, column));
+        draft.warn(table.file, &message, &hint);
+        return Ok(());
+    };
+    let proposal = &mut draft.proposals[proposal].proposal;
+    if proposal.outcome.zip(outcome).is_some_and(|(earlier, outcome)| earlier != outcome) {
+        let expected = format!("the same outcome of `{}` as in its earlier rows", proposal.id);
+        let (apart, other) = (draft.sources.current().proposal_line("COLUMN"), ignoring(table, column));
+        let hint =
+            format!("under `[ballots]` in a mapping, {apart} tells two decisions apart, and {other} leaves the column out");
+        return Err(row.error(column, &expected, &hint));
     }
+    update(&mut proposal.outcome, outcome);
     Ok(())
 }

@@ -5,6 +5,7 @@ use super::rows::is_among;
 use crate::import::draft::Draft;
 use crate::import::key::Role;
 use crate::import::mapping::{BallotColumns, Mapping};
+use crate::import::source::line;
 use crate::import::words::Meaning;
 use crate::table::{Row, Table, plain_name};
 use folkmoot_model::scenario::{Figure, Problems};
@@ -15,7 +16,8 @@ const ABOUT_MEMBERS: &str = "present|attended|attending|attendance|inattendance|
     eligibletovote|entitled|entitledtovote|voting|votingmember|votingrights|active|paid|paidup|duespaid|feespaid|ingoodstanding|\
     member|membernumber|memberno|memberid|id|no|nr|number|name|firstname|lastname|surname|signed|signedin|signature|checkedin|\
     registered|email|emailaddress|phone|address|unit|flat|role|party|joined|membersince|year|age|shares|weight|votes|votingpower|\
-    units|status|date|time|meeting|note|notes|comment|comments|remarks|quorum|quorate|postal|branch|department";
+    units|status|date|time|meeting|note|notes|comment|comments|remarks|quorum|quorate|postal|branch|department|\
+    starttime|endtime|lastmodifiedtime";
 
 /// What minutes say about a motion.
 const ABOUT_MOTIONS: &str = "result|results|outcome|decision|verdict|status|passed|carried|approved|adopted|accepted|rejected|\
@@ -29,6 +31,13 @@ const FILLERS: [&str; 17] = [
     "at", "by", "in", "of", "the", "is", "was", "agm", "meeting", "vote", "ballot", "motion", "final", "overall", "form", "y",
     "n",
 ];
+
+/// The only words that mean the same beside a date or a number: `Member 1` and `No 2024` are names.
+const ATTENDANCE: [&str; 5] = ["attendance", "attended", "attending", "present", "apologies"];
+
+/// Headings of the second column of a ranking, in lower-case letters and digits alone.
+const SECOND_RANKS: [&str; 7] =
+    ["secondchoice", "2ndchoice", "choice2", "secondpreference", "2ndpreference", "preference2", "rank2"];
 
 pub const RESULTS: [&str; 3] = ["result", "outcome", "decision"];
 
@@ -56,7 +65,7 @@ impl Cells {
         self.has_words |= is_word;
         if text.parse::<u32>().is_ok_and(|number| (1..=MAX_UNDECLARED_OPTION).contains(&number)) {
             self.has_small_numbers = true;
-        } else if Figure::read(text).is_some() {
+        } else if Figure::read(text.trim_end_matches('%')).is_some() {
             self.has_other_numbers = true;
         } else {
             self.has_text |= is_word || mapping.words.known(text).is_none();
@@ -90,12 +99,17 @@ pub fn has_choices(table: &Table, mapping: &Mapping) -> bool {
 
 /// Returns whether a heading or label is that of something else than a proposal or a voter.
 pub fn is_no(role: Role, name: &str) -> bool {
-    if name.len() > 24 || name.contains(|c: char| c.is_ascii_digit()) {
+    if name.len() > 24 {
         return false;
     }
     let name = name.to_lowercase();
     let parts = || name.split(|c: char| !c.is_alphabetic());
     let (letters, core) = (String::from_iter(parts()), String::from_iter(parts().filter(|part| !FILLERS.contains(part))));
+    if name.contains(|c: char| c.is_ascii_digit()) {
+        return role == Role::Proposal && ATTENDANCE.contains(&core.as_str());
+    } else if role == Role::Voter && parts().next_back().is_some_and(|last| RESULTS.contains(&last)) {
+        return true;
+    }
     let words = if role == Role::Proposal { ABOUT_MEMBERS } else { ABOUT_MOTIONS };
     // An initial is no filler: `Y No` may be a member, and `Motion N` a motion.
     name.starts_with("total ") || words.split('|').any(|word| word == letters || word == core && core.len() > 3)
@@ -157,12 +171,24 @@ pub fn sort_columns<'t>(
             sorted.result = Some(at);
         } else if is_no(role, heading) || is_unexplained && (is_amount || is_remark) {
             sorted.left_out.push(at);
+        } else if role == Role::Proposal && !cells.has_words && is_second_rank(heading) {
+            let hint = format!(
+                "join the columns into cells such as `Oak > Pine`, and add `separator = \">\"` under `[ballots]`; if each column is a \
+                 poll of its own, add {}",
+                line("keep", [heading])
+            );
+            return Err(crate::invalid(table.file, "a ranking in one column", &format!("a column `{heading}`"), &hint));
         } else {
             sorted.numbered.extend((is_unexplained && cells.is_numeric() && !columns.polls.is_all()).then_some(heading));
             sorted.named.push((at, heading));
         }
     }
     Ok(sorted)
+}
+
+fn is_second_rank(heading: &str) -> bool {
+    let name = heading.to_lowercase().replace(|c: char| !c.is_alphanumeric(), "");
+    SECOND_RANKS.iter().any(|rank| name.ends_with(rank))
 }
 
 /// Returns the text that stands for `{}` in a heading that fits the pattern, in any case.

@@ -4,8 +4,10 @@ mod headings;
 mod long;
 mod margins;
 mod proposals;
+mod proxies;
 mod register;
 mod rows;
+mod scopes;
 mod wide;
 
 pub use register::join_register;

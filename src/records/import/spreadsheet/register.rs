@@ -32,7 +32,7 @@ pub fn read(table: &Table, columns: &HolderColumns, mapping: &Mapping, draft: &m
             return Ok(());
         }
         let missing = |column| row.error(column, "a number of votes", "fill in the cell, or remove the row");
-        let held = weight.map_or(Ok(Amount::ONE), |column| row.amount(column, decimals)?.ok_or_else(|| missing(column)))?;
+        let held = weight.map_or(Ok(Amount::ONE), |column| row.weight(column, decimals)?.ok_or_else(|| missing(column)))?;
         let (name, position) = (normalised(&names.read(row, "", None)?), draft.position_of(row));
         let key = if mapping.is_stored { name.clone() } else { identity(&name) };
         let first = draft.holder_rows.entry(key).or_insert(Holder { name, position });
@@ -86,8 +86,13 @@ pub fn join_register(draft: &mut Draft, mapping: &Mapping) -> Result<(), Problem
                 missing.insert(entry.voter, name);
             }
             if joins && weight.is_none() && is_cast(entry) {
-                let found = format!("no `{name}` in {register}");
-                let hint = format!("correct the name or add it to the register; for one vote each, add {COUNT_HEADS}");
+                let (found, fix) = match name.starts_with(ANONYMOUS) {
+                    true => {
+                        ("a secret ballot".to_owned(), "give the ballots of this proposal their weights in a column `weight`")
+                    }
+                    false => (format!("no `{name}` in {register}"), "correct the name or add it to the register"),
+                };
+                let hint = format!("{fix}; for one vote each on all proposals, add {COUNT_HEADS}");
                 return Err(crate::invalid(&draft.sources.place(entry.position), "a weight for each voter", &found, &hint));
             } else if joins {
                 (entry.weight, is_joined) = (weight, true);

@@ -1,19 +1,33 @@
 //! Reads what the rows of long and wide tables share: the voter, the weight and the time.
 
-use super::headings::is_about_proxies;
+use super::headings::{is_about_proxies, is_personal};
 use super::{listed, position};
 use crate::import::draft::{Draft, Entry};
 use crate::import::key::{IdReader, Role};
 use crate::import::mapping::{BallotColumns, Mapping};
 use crate::import::source::{Layout, line};
 use crate::moment::Moment;
-use crate::table::{Row, Table};
-use chrono::{NaiveTime, Timelike};
+use crate::table::{Row, Table, time_of_day};
 use folkmoot_model::scenario::Problems;
 
 /// What secret ballots have in place of a name.
-const NO_NAMES: [&str; 10] =
-    ["anonymous", "anonymous voter", "anon", "anonym", "anonyme", "secret", "secret ballot", "hidden", "withheld", "redacted"];
+const NO_NAMES: [&str; 15] = [
+    "anonymous",
+    "anonymous voter",
+    "anon",
+    "anonym",
+    "anonyme",
+    "secret",
+    "secret ballot",
+    "hidden",
+    "withheld",
+    "redacted",
+    "unknown",
+    "not known",
+    "unnamed",
+    "illegible",
+    "proxy",
+];
 
 /// What the column `on_behalf_of` has for a voter's own ballot.
 const ONESELF: [&str; 8] = ["", "-", "self", "myself", "own", "none", "n/a", "na"];
@@ -31,7 +45,7 @@ pub struct RowReader<'t> {
     time: Option<usize>,
     time_of_day: Option<usize>,
     on_behalf_of: Option<usize>,
-    /// The columns whose cells show whether two rows of one voter are the same.
+    /// The columns whose cells show whether two rows of one name are the same, or, if they have times, of the same person.
     telling: Vec<usize>,
 }
 
@@ -40,7 +54,8 @@ impl<'t> RowReader<'t> {
     pub fn new(table: &Table<'t>, columns: &'t BallotColumns, unread: &[usize], mapping: &'t Mapping, draft: &mut Draft) -> Self {
         let voter = IdReader::new(&columns.voter, Role::Voter, table);
         let on_behalf_of = position(table, &columns.on_behalf_of);
-        let mut proxies = Vec::from_iter(unread.iter().copied().filter(|at| is_about_proxies(&table.columns[*at])));
+        let under = |is_fit: fn(&str) -> bool| Vec::from_iter(unread.iter().copied().filter(|at| is_fit(&table.columns[*at])));
+        let (mut proxies, personal) = (under(is_about_proxies), under(is_personal));
         if let Some(at) = on_behalf_of.filter(|_| columns.is_proxy_guessed) {
             let message = format!("counting each ballot for whoever is named under `{}`", table.columns[at]);
             draft.note(table.file, &message, &format!("if not, add {} under `[ballots]` in a mapping", ignoring(table, at)));
@@ -52,7 +67,9 @@ impl<'t> RowReader<'t> {
             unread: unread.iter().map(|at| table.columns[*at].clone()).collect(),
             is_wide: columns.choice.is_none(),
             has_proxies: !proxies.is_empty(),
+            personal: personal.first().map(|at| table.columns[*at].clone()),
         });
+        let has_people = !proxies.is_empty() || !personal.is_empty() && columns.time.is_some();
         RowReader {
             proposal: IdReader::new(&columns.proposal, Role::Proposal, table),
             voter,
@@ -62,7 +79,7 @@ impl<'t> RowReader<'t> {
             time: position(table, &columns.time),
             time_of_day: position(table, &columns.time_of_day),
             on_behalf_of,
-            telling: if proxies.is_empty() { unread.to_vec() } else { proxies },
+            telling: if has_people { [proxies, personal].concat() } else { unread.to_vec() },
         }
     }
 
@@ -71,12 +88,22 @@ impl<'t> RowReader<'t> {
         self.voter.columns().chain(self.proposal.columns()).map(|column| row.text(column))
     }
 
+    pub fn decimals(&self) -> u32 {
+        self.columns.decimals.or(self.mapping.decimals).unwrap_or(0)
+    }
+
+    /// Returns the member for whom a proxy casts a row's ballot.
+    pub fn principal<'r>(&self, row: &'r Row) -> Option<&'r str> {
+        Some(row.code(self.on_behalf_of)).filter(|name| !is_among(&ONESELF, name))
+    }
+
     /// Reads a row as an entry that still lacks its voter and mark.
     pub fn entry(&self, row: &Row, draft: &mut Draft) -> Result<Entry, Problems> {
-        let weight = row.amount(self.weight, self.columns.decimals.or(self.mapping.decimals).unwrap_or(0))?;
+        let weight = row.weight(self.weight, self.decimals())?;
         let bytes = self.telling.iter().flat_map(|column| row.text(*column).bytes().chain([0]));
         // FNV-1a.
-        let other_cells = bytes.fold(0x811c_9dc5_u32, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193));
+        let other_cells =
+            bytes.fold(0x811c_9dc5_u32, |hash, byte| (hash ^ u32::from(byte.to_ascii_lowercase())).wrapping_mul(0x0100_0193));
         Ok(Entry { voter: 0, mark: 0, weight, time: self.time(row)?, position: draft.position_of(row), other_cells })
     }
 
@@ -85,10 +112,9 @@ impl<'t> RowReader<'t> {
         if clock.is_empty() {
             return row.moment(self.time);
         }
-        let formats = ["%H:%M", "%H:%M:%S%.f", "%I:%M %p", "%I:%M:%S %p"];
-        match formats.iter().find_map(|format| NaiveTime::parse_from_str(clock, format).ok()) {
+        match time_of_day(clock) {
             Some(clock) => Ok(row.moment(self.time)?.map(|date| match date {
-                Moment::Time(day) => Moment::Time(day - day.rem_euclid(86_400) + i64::from(clock.num_seconds_from_midnight())),
+                Moment::Time(day) => Moment::Time(day - day.rem_euclid(86_400) + i64::from(clock)),
                 block => block,
             })),
             None => row.moment(self.time_of_day),
@@ -98,10 +124,9 @@ impl<'t> RowReader<'t> {
     /// Returns whose ballot a row is, or `None` if it is anonymous. `own` is the heading of a wide table's column.
     pub fn voter(&self, row: &Row, own: &str, time: Option<Moment>, draft: &mut Draft) -> Result<Option<u32>, Problems> {
         let anonymous = &self.columns.anonymous;
-        let principal = row.code(self.on_behalf_of);
         if anonymous.is_all() || self.voter.columns().any(|column| anonymous.contains(row.text(column))) {
             return Ok(None);
-        } else if !is_among(&ONESELF, principal) {
+        } else if let Some(principal) = self.principal(row) {
             return Ok(Some(draft.voter(principal)));
         }
         let name = self.voter.read(row, own, time).map_err(|Problems(mut problems)| {

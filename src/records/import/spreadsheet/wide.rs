@@ -1,17 +1,16 @@
 //! Reads a table of members by motions, or of motions by members. What minutes have beside the ballots is named and left out.
 
-use super::listed;
+use super::headings::WEIGHT;
 use super::margins::{RESULTS, Sorted, is_no, sort_columns};
 use super::rows::{RowReader, ignoring, is_among};
-use crate::ballot::Answer;
+use super::{listed, proxies, scopes};
+use crate::amount::Amount;
 use crate::import::draft::{Draft, Entry, Known, Mark, identity, update};
 use crate::import::key::Role;
 use crate::import::mapping::{BallotColumns, Mapping};
 use crate::import::source::line;
-use crate::import::words::Meaning;
-use crate::record::Outcome;
 use crate::table::{Row, Table};
-use folkmoot_model::scenario::Problems;
+use folkmoot_model::scenario::{Figure, Problems};
 use std::collections::BTreeSet;
 
 /// Returns whether the table has a column of choices. `free`: the columns that nothing names.
@@ -35,7 +34,9 @@ pub fn read(
         let hint = "give each column a heading of its own";
         return Err(crate::invalid(table.file, "every heading once", &format!("`{twice}` twice"), hint));
     }
-    let mut reader = RowReader::new(table, columns, &[&left_out[..], &unread].concat(), mapping, draft);
+    let mut others = [&left_out[..], &unread].concat();
+    let mut reader = RowReader::new(table, columns, &others, mapping, draft);
+    proxies::check(table, columns, &reader)?;
     if let Some(at) = weight {
         let hint = format!("to count heads, add {} under `[ballots]`", ignoring(table, at));
         draft.note(table.file, &format!("reading `{}` as the weights of the ballots", table.columns[at]), &hint);
@@ -46,11 +47,16 @@ pub fn read(
         draft.warn(table.file, &format!("reading the numbers under {} as the options of polls", listed(&numbered)), hint);
     }
     reader.note_unread(table, &unread, draft);
-    let mut sheet = Sheet { reader, named, role, result, mapping, ids: Vec::new(), first_id: String::new() };
+    // In a member's row, these describe the member.
+    others.retain(|at| role == Role::Voter || !is_among(&["title", "subject"], &table.columns[*at]));
+    let (scopes, ids, first_id) = (scopes::find(table, &others), Vec::new(), String::new());
+    let mut sheet = Sheet { table, reader, named, role, result, scopes, weights: Vec::new(), mapping, ids, first_id };
+    let weight_row = if role == Role::Voter && columns.weight.is_none() { sheet.read_weights(columns, draft)? } else { None };
     let mut skipped = Vec::from_iter(left_out.iter().map(|at| table.columns[*at].clone()));
     let of_rows = if role == Role::Voter { Role::Proposal } else { Role::Voter };
     table.for_each(|row| {
-        if sheet.reader.labels(row).any(|label| columns.ignore.contains(label) || draft.skips_total(table.file, label)) {
+        let is_skipped = |label| columns.ignore.contains(label) || draft.skips_total(table.file, label);
+        if weight_row == Some(row.number()) || sheet.reader.labels(row).any(is_skipped) {
             return Ok(());
         }
         let other = sheet.reader.labels(row).find(|label| is_no(of_rows, label) && !columns.keep.contains(label));
@@ -62,9 +68,9 @@ pub fn read(
     })?;
     if let Some(first) = skipped.first() {
         let [ignore, keep] = ["ignore", "keep"].map(|key| line(key, [first.as_str()]));
-        let hint = format!(
-            "under `[ballots]`, {ignore} confirms it, {keep} reads it as ballots, and `weight` names a column of weights"
-        );
+        let weights =
+            if role == Role::Proposal { "`weight` names a column of weights" } else { "a row called `Shares` gives weights" };
+        let hint = format!("under `[ballots]`, {ignore} confirms it, {keep} reads it as ballots, and {weights}");
         draft.warn(
             table.file,
             &format!("leaving out what seems to be neither a motion nor a voter: {}", listed(&skipped)),
@@ -75,12 +81,16 @@ pub fn read(
 }
 
 struct Sheet<'t> {
+    table: &'t Table<'t>,
     reader: RowReader<'t>,
     named: Vec<(usize, &'t str)>,
     /// What the headings name.
     role: Role,
     /// The column of outcomes.
     result: Option<usize>,
+    scopes: Vec<usize>,
+    /// The weight of each column's voter, if a row gives them.
+    weights: Vec<Option<Amount>>,
     mapping: &'t Mapping,
     /// The position of each column's proposal or voter in the draft.
     ids: Vec<usize>,
@@ -89,6 +99,32 @@ struct Sheet<'t> {
 }
 
 impl Sheet<'_> {
+    /// Reads the row that gives the weights of the voters above it, and returns its number.
+    fn read_weights(&mut self, columns: &BallotColumns, draft: &mut Draft) -> Result<Option<usize>, Problems> {
+        let mut number = None;
+        self.table.for_each(|row| {
+            let is_free = |label: &&str| !columns.ignore.contains(label) && !columns.keep.contains(label);
+            let Some(label) = self.reader.labels(row).filter(is_free).find(|label| is_among(&WEIGHT, label)) else {
+                return Ok(());
+            };
+            if self.named.iter().all(|(at, _)| Figure::read(row.text(*at)).is_none()) {
+                return Ok(());
+            } else if number.replace(row.number()).is_some() {
+                return Err(crate::invalid(
+                    &row.place(),
+                    "one row of weights",
+                    "a second",
+                    "put each meeting into a file of its own",
+                ));
+            }
+            self.weights = self.named.iter().map(|(at, _)| row.amount(*at, self.reader.decimals())).collect::<Result<_, _>>()?;
+            let hint = format!("to count heads, add {} under `[ballots]`", line("ignore", [label]));
+            draft.note(&row.place(), &format!("reading `{label}` as the weights of the ballots"), &hint);
+            Ok(())
+        })?;
+        Ok(number)
+    }
+
     fn read_row(&mut self, row: &Row, draft: &mut Draft) -> Result<(), Problems> {
         let entry = self.reader.entry(row, draft)?;
         let of_columns = if self.role == Role::Proposal { &self.reader.proposal } else { &self.reader.voter };
@@ -106,19 +142,21 @@ impl Sheet<'_> {
             Role::Voter => (None, Some(draft.proposal_position(&self.reader.proposal.read(row, "", entry.time)?))),
         };
         let is_blank_absent = self.mapping.words.known("").is_none();
-        for ((at, _), id) in self.named.iter().zip(&self.ids) {
+        for (nth, ((at, _), id)) in self.named.iter().zip(&self.ids).enumerate() {
             let mark = match row.code(*at) {
                 "" if is_blank_absent => Mark::Known(Known::Absent),
                 text => Mark::Text(text.to_owned()),
             };
             let voter = own_proposal.map(|_| *id as u32).or(own_voter).unwrap_or_else(|| draft.anonymous_voter());
             let (proposal, mark) = (own_proposal.unwrap_or(*id), draft.mark(mark, || row.place()));
-            draft.proposals[proposal].entries.push(Entry { voter, mark, ..entry });
+            self.scopes.iter().try_for_each(|column| scopes::check(self.table, row, *column, proposal, draft))?;
+            let weight = self.weights.get(nth).copied().unwrap_or(entry.weight);
+            draft.proposals[proposal].entries.push(Entry { voter, mark, weight, ..entry });
             draft.proposals[proposal].has_roll = true;
         }
         if let Some((proposal, column)) = own_proposal.zip(self.result) {
             let hint = "list it under `[outcomes]` in the mapping, or the column under `ignore`";
-            let outcome = self.outcome(row.text(column)).ok_or_else(|| row.error(column, "a known outcome", hint))?;
+            let outcome = self.mapping.outcome(row.text(column)).ok_or_else(|| row.error(column, "a known outcome", hint))?;
             update(&mut draft.proposals[proposal].proposal.outcome, outcome);
         }
         Ok(())
@@ -126,19 +164,11 @@ impl Sheet<'_> {
 
     /// Reads a row of outcomes below the ballots, and returns whether all its words are known.
     fn read_results(&self, row: &Row, draft: &mut Draft) -> bool {
-        let outcomes: Option<Vec<_>> = self.named.iter().map(|(at, _)| self.outcome(row.text(*at))).collect();
+        let outcomes: Option<Vec<_>> = self.named.iter().map(|(at, _)| self.mapping.outcome(row.text(*at))).collect();
         let Some(outcomes) = outcomes.filter(|_| !self.ids.is_empty()) else { return false };
         self.ids.iter().zip(outcomes).for_each(|(id, outcome)| update(&mut draft.proposals[*id].proposal.outcome, outcome));
         let message = format!("reading the row `{}` as the outcomes", String::from_iter(self.reader.labels(row)));
         draft.note(&row.place(), &message, "`ignore` under `[ballots]` leaves it out, and `keep` makes it a voter");
         true
-    }
-
-    fn outcome(&self, text: &str) -> Option<Option<Outcome>> {
-        self.mapping.outcomes.meaning(text).or_else(|| match self.mapping.words.known(text)? {
-            Meaning::Cast(Answer::Yes) => Some(Some(Outcome::Passed)),
-            Meaning::Cast(Answer::No) => Some(Some(Outcome::Failed)),
-            _ => None,
-        })
     }
 }

@@ -12,6 +12,8 @@ fn what_minutes_have_beside_the_ballots_is_named_and_left_out() {
         ("Present", "yes"),
         ("Proxy?", "no"),
         ("Present at the AGM", "yes"),
+        ("Attendance 2024", "yes"),
+        ("Start time", "3/14/24 10:00:00"),
         ("Folio", "1042"),
         ("Lots", "2"),
         ("E-mail", "a@b.example"),
@@ -32,12 +34,24 @@ fn shares_are_weights_and_results_are_outcomes() {
     assert_eq!(rows(&import(&by_member), "proposals.csv"), ["Roof,,,,,,120,,,passed"]);
     let by_motion = [("v.csv", "Motion,Ash,Result\nRoof,no,lost\nPresent,yes,\n"), ("m.toml", "ballots.proposal = 'Motion'")];
     assert_eq!(rows(&import(&by_motion), "proposals.csv"), ["Roof,,,,,,1,,,failed"]);
+    let weighed = [("v.csv", "Motion,Ash,Elm,Board decision\nRoof,yes,no,yes\nShares,100,20,\n"), by_motion[1]];
+    assert_eq!(ballots(&weighed), ["Roof,Ash,yes,100,", "Roof,Elm,no,20,"]);
+    for (result, n_differing, is_known) in
+        [("Carried unanimously", 1, true), ("Not carried", 0, true), ("Noted", 0, false), ("3", 0, false)]
+    {
+        let table = format!("Motion,Name,Vote,Result\nRoof,Ash,no,{result}\n");
+        for mapping in ["ballots.proposal = 'Motion'", "ballots = { proposal = 'Motion', voter = 'Name', choice = 'Vote' }"] {
+            let files = [("v.csv", table.as_str()), ("m.toml", mapping)];
+            assert_eq!(import(&files).summary.differing_results.len(), n_differing, "{result}");
+            assert_eq!(notes(&files).contains("not checking"), !is_known, "{result}");
+        }
+    }
 }
 
 #[test]
 fn a_wide_table_may_hold_several_meetings_and_a_pattern_fits_any_case() {
     let mapping = "[ballots]\nvoter = 'Name'\ncolumns = 'Motion {}'\nproposal = ['Year', '{}']";
-    let table = "YEAR,NAME,MOTION 1\n2023,Ash,yes\n2024,Ash,no\n";
+    let table = "YEAR,NAME,Title,MOTION 1\n2023,Ash,Cook,yes\n2023,Elm,Clerk,\n2024,Ash,Cook,no\n";
     assert_eq!(ballots(&[("v.csv", table), ("m.toml", mapping)]), ["2023 / 1,Ash,yes,,", "2024 / 1,Ash,no,,"]);
 }
 
@@ -62,6 +76,11 @@ fn a_list_is_refused_until_the_mapping_gives_its_separator() {
     ] {
         let line = format!("separator = \"{separator}\"");
         assert_eq!(choices(&settled(&[("v.csv", &poll(&cells))], POLLS, &[cells[0], "v.csv:2"], &line)), read);
+    }
+    for (cells, read) in
+        [(["1. Oak 2. Yew", "1) Yew, 2) Oak", "1. Yew"], "1>2, 2>1, 2"), (["1. Oak", "2. Yew", "Oak"], "1, 2, 3")]
+    {
+        assert_eq!(choices(&ballots(&[("v.csv", &poll(&cells)), ("m.toml", POLLS)])), read);
     }
     let names = poll(&["Oak, Ann", "Oak, Bo"]);
     assert_eq!(choices(&settled(&[("v.csv", &names)], POLLS, &[], "separator = \"\"")), "1, 2");

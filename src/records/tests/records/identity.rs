@@ -61,6 +61,8 @@ fn the_file_or_its_folder_can_be_a_part_of_an_id() {
     let years = [("2023.csv", "Name,M1\nAsh,yes\n"), ("2024.csv", "Name,M1\nAsh,no\n")];
     let found = settled(&years, "[ballots]\nvoter = 'Name'", &["2023.csv:2 and 2024.csv:2"], r#"proposal = ["{file}", "{}"]"#);
     assert_eq!(found, ["2023 / M1,Ash,yes,,", "2024 / M1,Ash,no,,"]);
+    let others = [years[0], ("agm-2024.csv", "Name,M1\nElm,no\n")];
+    assert_eq!(settled(&others, "[ballots]\nvoter = 'Name'", &["different years"], r#"proposal = ["{file}", "{}"]"#).len(), 2);
     let folders = [("a/roof.csv", "voter,choice\nAsh,yes\n"), ("b/roof.csv", "voter,choice\nElm,no\n")];
     let found = settled(&folders, "[ballots]\nvoter = 'voter'\nchoice = 'choice'", &[], r#"proposal = ["{folder}", "{file}"]"#);
     assert_eq!(found, ["a / roof,Ash,yes,,", "b / roof,Elm,no,,"]);
@@ -100,9 +102,63 @@ fn rows_that_may_stand_beside_each_other_are_refused() {
         ("motion,member,vote,date,Proxy\n1,Ash,yes,2024-03-12,\n1,Ash,no,2024-03-13,Elm\n", "different proxies"),
         ("motion,member,vote,date\n1,Ash,yes,2024-03-12\n1,Ash,no,2024-03-12\n", "no later time"),
         ("motion,member,vote\n1,***,yes\n1,***,yes\n1,***,yes\n", "most of its ballots"),
+        ("motion,member,vote,date\n1,Ash,yes,2024-03-12\n1,Ash,no,2024-03-12 09:00\n", "no later time"),
+        ("motion,member,vote,date,Flat,Why\n1,Ash,yes,2024-03-12,1,\n1,Ash,no,2024-03-13,7,\n", r#"["member", "Flat"]"#),
+        ("motion,member,vote,Proxy for\n1,Ash,yes,\n1,Ash,yes,\"Elm, Fir\"\n", "one member"),
+        ("motion,member,vote,Proxy for\n1,Ash,yes,Elm\n", "without a row of their own"),
+        ("motion,Title,member,vote\n1,Roof,Ash,yes\n1,Lift,Elm,no\n", "`Roof` under `Title`"),
+        ("motion,member,vote,Result\n1,Ash,yes,carried\n1,Elm,no,lost\n", "the same outcome"),
+        ("motion,member,vote,time\n1,Ash,yes,09:30\n", "needs a date"),
+        ("motion,member,vote,shares\n1,Ash,yes,5%\n1,Elm,no,20\n", "a number of votes"),
         ("Year,motion,member,vote\n2023,1,Ash,yes\n2024,1,Elm,no\n", "`2023` under `Year`"),
     ] {
         assert!(try_import(&[("v.csv", table)]).is_err_and(|message| message.contains(cause)), "{table}");
+    }
+}
+
+#[test]
+fn tables_with_one_meaning_need_no_mapping() {
+    for (table, expected) in [
+        ("Motion,Title,Name,Vote\n1,Dr,Ash,yes\n1,Major,Elm,no", "Ash,yes Elm,no"),
+        ("Resolution No.,Shareholder,Vote cast\n1,Ash,yes", "Ash,yes"),
+        ("motion,member,vote,Proxy for\n1,Ash,yes,\n1,Ash,no,Elm\n1,Fir,no,Oak", "Ash,yes Elm,no Oak,no"),
+        ("motion,member,vote,on behalf of\n1,\"Ash, A\",yes,\"Elm, E\"", "\"Elm, E\""),
+        (
+            "motion,member,vote,date\n1,Unknown,yes,2024-03-12\n1,Unknown,no,2024-03-13",
+            "anonymous ballot 1,yes anonymous ballot 2,no",
+        ),
+        ("motion,member,vote,date,Email,Why\n1,Ash,yes,2024-03-12,a@b,\n1,Ash,no,2024-03-13,A@b,cost", "Ash,no"),
+        ("motion,member,vote,date,time\n1,Ash,no,2024-03-12,6pm\n1,Ash,yes,2024-03-12,9.30am", "Ash,no"),
+        (
+            "motion,member,vote,date\n1,Ash,yes,2024-03-01\n1,Elm,yes,2024-03-02\n1,Ash,no,2024-03-11\n1,Elm,no,2024-03-12",
+            "Ash,no Elm,no",
+        ),
+    ] {
+        let cast = |row: &String| Vec::from_iter(row.split(',').skip(1).take(2)).join(",");
+        assert_eq!(Vec::from_iter(ballots(&[("v.csv", table)]).iter().map(cast)).join(" "), expected);
+    }
+}
+
+#[test]
+fn the_line_that_a_refusal_offers_settles_it() {
+    let (wide, polls) = ("[ballots]\nvoter = 'Name'", "[ballots]\npolls = true");
+    for (table, mapping, line, last) in [
+        ("Name,Proxy for,Roof\nAsh,Elm,yes", wide, r#"on_behalf_of = "Proxy for""#, "Roof,Elm,yes,,"),
+        ("motion,member,vote,on behalf of\n1,Ash,yes,Elm & Co", "", r#"keep = "Elm & Co""#, "1,Elm & Co,yes,,"),
+        ("Meeting,Name,M1\nMay,Ash,yes\nJune,Elm,no", wide, r#"proposal = ["Meeting", "{}"]"#, "June / M1,Elm,no,,"),
+        (
+            "Timestamp,Email,Name,M1\n2024-03-12,a,Ash,yes\n2024-03-13,b,Ash,no",
+            wide,
+            r#"repeats = "last""#,
+            "M1,Ash,no,,2024-03-13",
+        ),
+        ("Name,Roof,Tree\nAsh,yes,Oak", wide, r#"polls = "Tree""#, "Tree,Ash,1,,"),
+        ("Name,1st choice,2nd choice\nAsh,1,2", wide, r#"keep = "2nd choice""#, "2nd choice,Ash,2,,"),
+        ("motion,member,vote,Rank\nB,Ash,Oak,2\nB,Ash,Yew,1", polls, r#"rank = "Rank""#, "B,Ash,2>1,,"),
+        ("Motion,Ash\n1,yes\n1,yes", "[ballots]\nproposal = 'Motion'", r#"repeats = "last""#, "1,Ash,yes,,"),
+        ("Name,Oak\nAsh,x", "ballots.voter = 'Name'\n[words]", r#"yes = "x""#, "Oak,Ash,yes,,"),
+    ] {
+        assert_eq!(settled(&[("v.csv", table)], mapping, &[], line).pop().as_deref(), Some(last));
     }
 }
 
@@ -138,6 +194,8 @@ fn a_register_weighs_ballots_without_weights() {
     let short = ("h.csv", "Name,Shares\nAsh,10\n");
     assert!(try_import(&[short, votes]).is_err_and(|message| message.contains("no `Elm`") && message.contains("v.csv:3")));
     assert!(notes(&[short, ("v.csv", "proposal,voter,choice,weight\nRoof,Elm,no,2\n")]).contains("not in the register: `Elm`"));
+    let secret = ("v.csv", "proposal,voter,choice\nRoof,Anonymous,yes\n");
+    assert!(try_import(&[short, secret]).is_err_and(|message| message.contains("a column `weight`")));
     let wide = [("v.csv", "Name,Roof\nAsh,yes\n"), short, ("m.toml", "ballots.voter = 'Name'")];
     assert_eq!(ballots(&wide), ["Roof,Ash,yes,10,"]);
 }

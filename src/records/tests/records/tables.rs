@@ -30,6 +30,7 @@ fn a_weight_with_two_meanings_takes_that_of_its_column() {
         ("€1.500|€250,50", "1500|250.5"),
         ("1.125|800.5", "1.125|800.5"),
         ("1.500|0.250", "1.5|0.25"),
+        ("12.5%|37,5 %|50%", "12.5|37.5|50"),
     ] {
         assert_eq!(ballots(&[("v.csv", &table("weight", cells))], 3), read);
     }
@@ -70,9 +71,7 @@ fn a_time_with_one_meaning_is_read_however_it_is_written() {
     for cell in cells.split('|') {
         assert_eq!(ballots(&[("v.csv", &table("time", cell))], 4), "2024-03-12T21:30:00Z", "{cell}");
     }
-    for cell in
-        "01/02/2024|14/03/24|2024-02-30|2024-03-12 25:00|2024-03-12+01:00|2024-03-12 13:00 PM|09:30|0.4|1e30|-5".split('|')
-    {
+    for cell in "01/02/2024|14/03/24|2024-02-30|2024-03-12 25:00|2024-03-12+01:00|2024-03-12 13:00 PM|0.4|1e30|-5".split('|') {
         assert!(ballots(&[("v.csv", &table("time", cell))], 4).contains("time_format"), "{cell}");
     }
 }
