@@ -5,7 +5,7 @@ use crate::fit::drift::{Drift, fit_drift};
 use crate::fit::forecast::{Forecast, PROPOSALS_PER_RUN, chances, measures};
 use crate::fit::history::{Observed, observe};
 use crate::fit::outlook::Prospect;
-use crate::fit::{Estimates, FitOptions, MIN_RELIABLE_DECISIONS, Model, ensure_enough, with_model};
+use crate::fit::{Estimates, FitOptions, MIN_RELIABLE_DECISIONS, Model, Others, ensure_enough, with_model};
 use crate::record::{LeftOut, Record};
 use crate::scores::brier;
 use folkmoot_base::dice::{Dice, Key, Purpose};
@@ -98,7 +98,7 @@ pub fn backtest(record: &Record, options: &FitOptions) -> Result<Backtest, Probl
     let cast = Vec::from_iter(past.iter().map(|tally| measures(tally)[1]));
     let mean_weight = cast.iter().sum::<f64>() / cast.len() as f64;
     // A register has no date, so its names and weights may be those of the later decisions.
-    let (estimates, drift, model) = with_model(record, fitted, &[], options, |model| {
+    let (estimates, drift, model) = with_model(record, fitted, Others::default(), options, |model| {
         let drift = fit_drift(&cast, &model.cast);
         (model.estimates.clone(), drift, mark_model(model, &drift, later, mean_weight))
     })?;

@@ -64,6 +64,8 @@ pub(crate) struct Proposal {
     pub stated_scores: Vec<Option<Amount>>,
     /// The options that the source says won.
     pub stated_winners: Vec<u32>,
+    /// Whether the source says that no option won. Only an import knows that.
+    pub states_no_winner: bool,
     /// Why it cannot be counted, as in "the type `rank` is not known".
     pub unsupported: Option<String>,
     /// Where the ballots differ from the stated totals.
@@ -117,8 +119,8 @@ impl Proposal {
 pub struct Discrepancy {
     /// The proposal's id.
     pub proposal: String,
-    /// Which total: `yes`, `no`, `abstain`, `weight` (of all ballots), `ballots` (their number), or the score of a poll's
-    /// `option_1`, `option_2` and so on.
+    /// Which total: `yes`, `no`, `abstain`, `weight` (of all ballots), `ballots` (their number), the score of
+    /// `option_1`, `option_2` and so on, or the ballots that name one, as in `option_1_voters`.
     pub total: String,
     /// What the source states; `None` for a decided proposal that has neither a total nor a readable ballot.
     pub stated: Option<Amount>,

@@ -138,12 +138,14 @@ fn text(summary: &ImportSummary, out: &Path) -> String {
     ];
     let numbered =
         "Choices that are numbers or names are read as options. If some mean yes and no, list them under `[words]` in a mapping.";
-    let numbered =
-        if polls == decided && polls > 0 && summary.formats.iter().any(|format| ["spreadsheet", "Snapshot"].contains(format)) {
-            paragraph(numbered, "")
-        } else {
-            String::new()
-        };
+    let numbered = if polls == decided
+        && summary.may_have_answers
+        && summary.formats.iter().any(|format| ["spreadsheet", "Snapshot"].contains(format))
+    {
+        paragraph(numbered, "")
+    } else {
+        String::new()
+    };
     let rule = match summary.is_rule_assumed {
         true => format!("The rule in force is assumed; correct it in {}:", out.join("rule.toml").display()),
         false => "The rule in force:".to_owned(),

@@ -3,7 +3,7 @@
 use super::history::{Observed, median};
 use crate::amount::Amount;
 use crate::ballot::Ballot;
-use crate::record::{ANONYMOUS, Record};
+use crate::record::{ANONYMOUS, Proposal, Record};
 use crate::rule::Weights;
 use folkmoot_model::scenario::repeated;
 use std::borrow::Cow;
@@ -19,7 +19,15 @@ const MAX_SECRET_VOTERS: usize = 10_000;
 const MIN_HELD_SHARE: f64 = 0.5;
 
 /// Everybody entitled to vote, with their weight.
-pub type Register = [(String, Amount)];
+type Register = [(String, Amount)];
+
+/// What shows the members who voted on no fitted decision.
+#[derive(Clone, Copy, Default)]
+pub struct Others<'r> {
+    pub register: &'r Register,
+    /// Of these, the polls are read.
+    pub proposals: &'r [Proposal],
+}
 
 pub struct Member<'r> {
     pub name: Cow<'r, str>,
@@ -44,7 +52,7 @@ pub struct Unnamed {
 pub struct Members<'r> {
     /// The largest weight first.
     pub voters: Vec<Member<'r>>,
-    /// Those of the register who never voted, the largest weight first.
+    /// Those who voted on no fitted decision, the largest weight first.
     pub non_voters: Vec<Member<'r>>,
     pub unnamed: Unnamed,
     /// The weight of the real electorate, if the record shows it.
@@ -82,14 +90,16 @@ fn electorates(history: &[Observed]) -> impl Iterator<Item = Amount> {
 /// Returns the median number of members, unless it was only worked out from the register.
 fn stated_members(history: &[Observed], register: &Register, counts_heads: bool) -> Option<usize> {
     let in_rule = median(history.iter().filter_map(|observed| observed.terms.rule.members)).map(|count| count as usize);
-    let heads = median(electorates(history)).filter(|_| counts_heads).map(|all| all.votes().round() as usize);
+    // The rule's `electorate` is a weight, and yields to its `members`.
+    let has_heads = counts_heads && (in_rule.is_none() || history.iter().any(|observed| observed.proposal.electorate.is_some()));
+    let heads = median(electorates(history)).filter(|_| has_heads).map(|all| all.votes().round() as usize);
     let of_register = [register.len(), total_held(register).votes().round() as usize];
     heads.filter(|heads| !of_register.contains(heads)).or(in_rule)
 }
 
 impl<'r> Members<'r> {
-    pub fn new(record: &'r Record, history: &[Observed], register: &'r Register) -> Members<'r> {
-        let mut named = with_register(named_voters(record, history), register);
+    pub fn new(record: &'r Record, history: &[Observed], Others { register, proposals }: Others<'r>) -> Members<'r> {
+        let mut named = with_register(named_voters(record, history, proposals), register);
         let counts_heads = counts_heads(history, &named);
         let has_register_weights = !register.is_empty() && !counts_heads && !are_delegates(&named);
         for member in &mut named {
@@ -110,7 +120,7 @@ impl<'r> Members<'r> {
         let electorate = if is_whole { Some(held) } else { median(electorates(history)) };
         let unnamed = Unnamed::default();
         let mut members = Members { voters, non_voters, unnamed, electorate, counts_heads, has_register_weights };
-        members.unnamed = members.beyond_named(n_members);
+        members.unnamed = members.beyond_named(n_members, counts_heads && !register.is_empty());
         members.keep_within_limits();
         members
     }
@@ -129,12 +139,17 @@ impl<'r> Members<'r> {
     }
 
     /// Returns what the stated number of members and the electorate leave over. Where one is missing, the unnamed are like the named.
-    fn beyond_named(&self, n_members: Option<usize>) -> Unnamed {
+    ///
+    /// * `is_in_holdings`: whether the electorate may be a total of holdings, which are not what ballots count for.
+    fn beyond_named(&self, n_members: Option<usize>, is_in_holdings: bool) -> Unnamed {
         let (n_named, named_weight) = (self.count(), self.weight());
         let count = n_members.map(|all| all.saturating_sub(n_named));
         // Sums of floats differ from the exact total in their last digits.
         let left_over = |all: Amount| Some(all.votes() - named_weight).filter(|left| *left > 1e-9 * named_weight).unwrap_or(0.0);
-        let weight = if self.counts_heads { Some(count.unwrap_or(0) as f64) } else { self.electorate.map(left_over) };
+        let mut weight = self.electorate.filter(|_| !is_in_holdings).map(left_over);
+        if self.counts_heads {
+            weight = Some(weight.unwrap_or(0.0).round().max(count.unwrap_or(0) as f64));
+        }
         let (is_count_known, is_weight_known) = (count.is_some(), weight.is_some());
         let median_voter = self.voters.get(self.voters.len() / 2).map_or(0.0, |voter| voter.weight);
         let weight = weight.unwrap_or(count.unwrap_or(0) as f64 * median_voter);
@@ -158,21 +173,29 @@ impl<'r> Members<'r> {
     }
 }
 
-/// Returns everybody who voted under their name, with the mean weight of their ballots.
-fn named_voters<'r>(record: &'r Record, history: &[Observed]) -> Vec<Member<'r>> {
-    let mut sums = vec![(0.0, 0.0); record.voters.len()];
-    for (ballot, weight) in history.iter().flat_map(counted) {
-        let (n_ballots, sum) = &mut sums[ballot.voter as usize];
-        (*n_ballots, *sum) = (*n_ballots + 1.0, *sum + weight.votes());
-    }
-    let voted = record.voters.iter().zip(sums).filter(|(name, (n_ballots, _))| *n_ballots > 0.0 && !name.starts_with(ANONYMOUS));
-    let voter = |(name, (n_ballots, sum)): (&'r String, (f64, f64))| Member {
-        name: name.into(),
-        turnout: n_ballots / history.len() as f64,
-        weight: sum / n_ballots,
-        holding: None,
+/// Returns everybody who voted under their name, with the mean weight of their ballots: on decisions, or else on polls.
+fn named_voters<'r>(record: &'r Record, history: &[Observed], proposals: &[Proposal]) -> Vec<Member<'r>> {
+    let sums = |ballots: &mut dyn Iterator<Item = (&Ballot, Amount)>| {
+        let mut sums = vec![(0.0, 0.0); record.voters.len()];
+        for (ballot, weight) in ballots {
+            let (n_ballots, sum) = &mut sums[ballot.voter as usize];
+            (*n_ballots, *sum) = (*n_ballots + 1.0, *sum + weight.votes());
+        }
+        sums
     };
-    voted.map(voter).collect()
+    let adjusted = |ballot: &Ballot| history.last().map_or(ballot.votes(), |observed| observed.terms.adjust(ballot.votes()));
+    let on_polls = proposals.iter().filter(|proposal| proposal.is_poll).flat_map(|poll| &poll.ballots);
+    let on_polls = sums(&mut on_polls.map(|ballot| (ballot, adjusted(ballot))));
+    let on_decisions = sums(&mut history.iter().flat_map(counted));
+    let mut voters = Vec::new();
+    for ((name, on_decisions), on_polls) in record.voters.iter().zip(on_decisions).zip(on_polls) {
+        let (n_ballots, sum) = if on_decisions.0 > 0.0 { on_decisions } else { on_polls };
+        if n_ballots > 0.0 && !name.starts_with(ANONYMOUS) {
+            let turnout = on_decisions.0 / history.len() as f64;
+            voters.push(Member { name: name.into(), turnout, weight: sum / n_ballots, holding: None });
+        }
+    }
+    voters
 }
 
 /// Gives voters their holdings, and adds the other holders. Names are compared as a scenario's table compares them.
@@ -186,7 +209,8 @@ fn with_register<'r>(mut members: Vec<Member<'r>>, register: &'r Register) -> Ve
         let held = members[again].holding.take().unwrap_or(0.0);
         *members[first].holding.get_or_insert(0.0) += held;
     }
-    members.retain(|member| member.turnout > 0.0 || member.holding.is_some());
+    let holders = members.split_off(n_voters);
+    members.extend(holders.into_iter().filter(|holder| holder.holding.is_some()));
     members
 }
 

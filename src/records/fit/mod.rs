@@ -22,7 +22,8 @@ use folkmoot_base::text::snake_case;
 use folkmoot_model::scenario::Problems;
 use forecast::{Behaviour, Forecaster};
 use history::{Class, Observed};
-use members::{Members, Register};
+use members::Members;
+pub(crate) use members::Others;
 use scenario::{Description, Kind, Value};
 use search::{Candidate, Search};
 use serde::Serialize;
@@ -112,15 +113,15 @@ impl Model<'_> {
     }
 }
 
-/// Fits these decisions and this register, and nothing else of the record, and hands the model to `apply`.
+/// Fits these decisions and these other members, and nothing else of the record, and hands the model to `apply`.
 pub(crate) fn with_model<T>(
     record: &Record,
     history: &[Observed],
-    register: &Register,
+    others: Others,
     options: &FitOptions,
     apply: impl FnOnce(&Model) -> T,
 ) -> Result<T, Problems> {
-    let electorate = Electorate::new(Members::new(record, history, register));
+    let electorate = Electorate::new(Members::new(record, history, others));
     let voters = &electorate.members.voters;
     if voters.iter().all(|voter| voter.weight <= 0.0) {
         return Err(invalid(&record.name, "ballots with weight to fit", "none", "check the record's `ballots.csv`"));
@@ -153,7 +154,7 @@ pub fn fit(record: &Record, table: &str, options: &FitOptions) -> Result<Fit, Pr
     with_model(
         record,
         &history,
-        &record.holders,
+        Others { register: &record.holders, proposals: &record.proposals },
         options,
         |Model { estimates, behaviour, electorate, classes, chances, .. }| {
             let kind = |(at, class): (usize, &Class)| Kind {

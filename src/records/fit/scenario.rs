@@ -103,7 +103,10 @@ impl Description<'_> {
         let Electorate { members, unit, holding_unit } = self.electorate;
         let unit = holding_unit.unwrap_or(*unit);
         let in_unit = if (unit - 1.0).abs() < 1e-9 { String::new() } else { format!(", in units of {unit:.0e} recorded votes") };
-        let tokens = match (members.has_register_weights || holding_unit.is_some(), members.non_voters.is_empty()) {
+        let tokens = match (
+            members.has_register_weights || holding_unit.is_some(),
+            members.non_voters.iter().all(|member| member.holding.is_none()),
+        ) {
             (true, _) => "their weight in the register",
             (false, true) => "their mean weight",
             (false, false) => "their mean weight, or to the register's if they never voted",

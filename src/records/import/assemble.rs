@@ -1,6 +1,6 @@
 //! Turns what was collected into a record: one ballot per voter and proposal, checked against the stated totals.
 
-use super::checks::{StatedTotals, compare_totals};
+use super::checks::{StatedTotals, compare, compare_totals};
 use super::choices::Reading;
 use super::draft::{Draft, Entry, Mark, PROVISIONAL_DECIMALS, ProposalDraft};
 use super::mapping::Mapping;
@@ -103,10 +103,12 @@ fn finish_proposal(listed: ProposalDraft, answers: Option<&[Answer]>) -> Proposa
         let highest = readable().flat_map(Choice::options).max().unwrap_or(0).clamp(2, MAX_OPTIONS as u32);
         proposal.options = (1..=highest).map(|option| option.to_string()).collect();
     }
-    if let Some(answers) = answers.filter(|answers| answers.len() == proposal.stated_scores.len() && !proposal.is_poll) {
-        let stated_scores = std::mem::take(&mut proposal.stated_scores);
-        let stated =
-            |wanted| answers.iter().zip(&stated_scores).filter(|(answer, _)| **answer == wanted).map(|(_, score)| *score).sum();
+    if let Some(answers) = answers.filter(|_| !proposal.stated_scores.is_empty() && !proposal.is_poll) {
+        let scores = std::mem::take(&mut proposal.stated_scores);
+        for (at, score) in scores.iter().enumerate().skip(answers.len()) {
+            compare(&mut proposal, format!("option_{}", at + 1), *score, Amount::ZERO);
+        }
+        let stated = |wanted| (0..answers.len()).filter(|at| answers[*at] == wanted).map(|at| *scores.get(at)?).sum();
         (proposal.stated_yes, proposal.stated_no) = (stated(Answer::Yes), stated(Answer::No));
         stated_abstain = stated(Answer::Abstain);
     }
@@ -116,6 +118,8 @@ fn finish_proposal(listed: ProposalDraft, answers: Option<&[Answer]>) -> Proposa
     }
     if proposal.is_decided() && proposal.unsupported.is_none() {
         compare_totals(&mut proposal, StatedTotals { abstain: stated_abstain, weight: stated_weight, ballots: stated_ballots });
+    } else {
+        proposal.discrepancies.clear();
     }
     proposal
 }

@@ -22,6 +22,18 @@ pub struct StatedTotals {
     pub ballots: Option<Amount>,
 }
 
+/// Notes a total that its reader has counted, because a record does not keep it, unless the stated one agrees.
+pub fn compare(proposal: &mut Proposal, total: String, stated: Option<Amount>, found: Amount) {
+    if stated.is_some_and(|stated| !agrees(stated, found)) {
+        proposal.discrepancies.push(Discrepancy { proposal: String::new(), total, stated, found });
+    }
+}
+
+/// Returns whether a computed score agrees with a stated one.
+pub fn agrees(stated: Amount, found: Amount) -> bool {
+    adds_up(stated, found, SCORE_STEP)
+}
+
 /// Compares the ballots with each stated total. No readable ballots are no zero turnout, unless a total or a failure says so.
 pub fn compare_totals(proposal: &mut Proposal, stated: StatedTotals) {
     let of_answer = |name, stated: Option<Amount>, answer| {
@@ -31,7 +43,7 @@ pub fn compare_totals(proposal: &mut Proposal, stated: StatedTotals) {
         of_answer("yes", proposal.stated_yes, Answer::Yes),
         of_answer("no", proposal.stated_no, Answer::No),
         of_answer("abstain", stated.abstain, Answer::Abstain),
-        stated.weight.map(|stated| ("weight", stated, proposal.ballots.iter().map(Ballot::votes).sum())),
+        stated.weight.map(|stated| ("weight", stated, weight_cast(proposal, stated))),
         stated.ballots.map(|stated| ("ballots", stated, Amount(proposal.ballots.len() as u128 * Amount::ONE.0))),
     ];
     let differing = totals.into_iter().flatten().filter(|(_, stated, found)| !adds_up(*stated, *found, 0));
@@ -41,6 +53,7 @@ pub fn compare_totals(proposal: &mut Proposal, stated: StatedTotals) {
             compare_scores(proposal).into_iter().map(|(option, stated, found)| (format!("option_{option}"), Some(stated), found)),
         );
     }
+    differing.extend(proposal.discrepancies.drain(..).map(|known| (known.total, known.stated, known.found)));
     let is_unread = proposal.ballots.iter().all(|ballot| ballot.choice == Choice::Unknown);
     let may_have_none =
         proposal.ballots.is_empty() && (proposal.stated_yes.is_some() || proposal.outcome == Some(Outcome::Failed));
@@ -49,6 +62,15 @@ pub fn compare_totals(proposal: &mut Proposal, stated: StatedTotals) {
     }
     let discrepancy = |(total, stated, found)| Discrepancy { proposal: proposal.id.clone(), total, stated, found };
     proposal.discrepancies = differing.into_iter().map(discrepancy).collect();
+}
+
+/// Returns the weight of all ballots. Snapshot leaves the invalid ones out of that of a Copeland poll.
+fn weight_cast(proposal: &Proposal, stated: Amount) -> Amount {
+    let all = proposal.ballots.iter().map(Ballot::votes).sum();
+    if proposal.poll.method != Some(Method::Copeland) || adds_up(stated, all, 0) {
+        return all;
+    }
+    proposal.ballots.iter().filter(|ballot| ballot.choice != Choice::Invalid).map(Ballot::votes).sum()
 }
 
 /// Returns whether a sum agrees with a stated total, to a billionth and `slack`: sources add their weights as floats.
@@ -79,7 +101,7 @@ fn differing_scores(proposal: &Proposal, method: Method) -> Vec<(u32, Amount, Am
     }
     let pairs =
         (1..).zip(&proposal.stated_scores).zip(found).filter_map(|((option, stated), found)| Some((option, (*stated)?, found)));
-    pairs.filter(|(_, stated, found)| !adds_up(*stated, *found, SCORE_STEP)).collect()
+    pairs.filter(|(_, stated, found)| !agrees(*stated, *found)).collect()
 }
 
 /// Returns the complete proposals whose stated winners or outcome the rule in force does not give.
@@ -88,11 +110,12 @@ fn differing_scores(proposal: &Proposal, method: Method) -> Vec<(u32, Amount, Am
 /// When the rule needs something that the record does not have.
 pub fn compare_results(record: &Record) -> Result<Vec<DifferingResult>, Problems> {
     let (decided, _) = record.decided(false);
-    if decided.iter().all(|proposal| proposal.outcome.is_none() && proposal.stated_winners.is_empty()) {
+    let states_winners = |proposal: &Proposal| proposal.states_no_winner || !proposal.stated_winners.is_empty();
+    if decided.iter().all(|proposal| proposal.outcome.is_none() && !states_winners(proposal)) {
         return Ok(Vec::new());
     }
     let (counter, mut usual_turnout, mut differing) = (Counter::new(&record.rules, record)?, Ratio::HALF, Vec::new());
-    for proposal in decided.into_iter().filter(|proposal| !proposal.is_poll || !proposal.stated_winners.is_empty()) {
+    for proposal in decided.into_iter().filter(|proposal| !proposal.is_poll || states_winners(proposal)) {
         let terms = Terms { usual_turnout, ..counter.terms(proposal)? };
         let mut report = |result, stated, found| {
             differing.push(DifferingResult { proposal: proposal.id.clone(), result, stated, found });
@@ -100,7 +123,9 @@ pub fn compare_results(record: &Record) -> Result<Vec<DifferingResult>, Problems
         if proposal.is_poll {
             let (poll_terms, counted) = counter.count_poll(proposal, &terms)?;
             if !counted.agrees_with(&proposal.stated_winners, &poll_terms) {
-                report("winner", proposal.labels(&proposal.stated_winners), proposal.labels(&counted.winners));
+                let stated =
+                    if proposal.states_no_winner { "none".to_owned() } else { proposal.labels(&proposal.stated_winners) };
+                report("winner", stated, proposal.labels(&counted.winners));
             }
             continue;
         }

@@ -99,6 +99,8 @@ pub struct ProposalDraft {
     pub has_raw_amounts: bool,
     /// Whether a record's manifest says that it is no poll.
     pub is_decision: bool,
+    /// What its options mean, if the source shows that by more than their labels.
+    pub answers: Option<Vec<Answer>>,
     pub stated_abstain: Option<Amount>,
     pub stated_weight: Option<Amount>,
     pub stated_ballots: Option<Amount>,

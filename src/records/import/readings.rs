@@ -43,7 +43,7 @@ pub fn read(listed: &mut ProposalDraft, mapping: &Mapping, draft: &mut Draft) ->
     let seen = first_rows(listed, draft);
     let proposal = &mut listed.proposal;
     proposal.is_poll |= shows_poll(proposal, &seen, mapping);
-    let answers = mapping.words.answers_of(&proposal.options).filter(|_| !proposal.is_poll);
+    let answers = listed.answers.take().or_else(|| mapping.words.answers_of(&proposal.options)).filter(|_| !proposal.is_poll);
     let cells = Vec::from_iter(seen.iter().filter_map(|seen| seen.cell).filter(|cell| plain_reading(cell, mapping).is_none()));
     if let Some(problem) = find_ticks(proposal, &seen, &cells, mapping, draft) {
         return Err(vec![problem]);

@@ -1,7 +1,7 @@
 //! What an import read, what it dropped, and what does not add up.
 
 use crate::amount::Amount;
-use crate::ballot::Choice;
+use crate::ballot::{Ballot, Choice};
 use crate::record::{Discrepancy, Proposal, Record};
 use folkmoot_model::scenario::Problem;
 use serde::Serialize;
@@ -90,6 +90,10 @@ pub struct ImportSummary {
     pub differing_results: Vec<DifferingResult>,
     /// The number of warnings: about what was not understood, or does not agree with the source.
     pub warnings: usize,
+    /// Whether a poll has single choices, which a mapping could turn into yes and no.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub may_have_answers: bool,
     /// The number of dropped ballots, by proposal and reason.
     #[serde(skip)]
     pub(crate) dropped: BTreeMap<(String, Dropped), usize>,
@@ -129,6 +133,7 @@ impl ImportSummary {
         (self.proposals, self.decided) = (record.proposals.len(), decided.len());
         (self.open, self.cancelled) = (left_out.open, left_out.cancelled);
         self.polls = decided.iter().filter(|proposal| proposal.is_poll).count();
+        self.may_have_answers = decided.iter().any(|proposal| has_single_choices(proposal));
         self.without_ballots = decided.iter().filter(|proposal| proposal.ballots.is_empty()).count();
         (self.ballots, self.holders) = (ballots().count(), record.holders.len());
         self.ballots_read = self.ballots + self.without_proposal + self.repeated + self.replaced;
@@ -150,8 +155,17 @@ impl ImportSummary {
     }
 }
 
+fn has_single_choices(proposal: &Proposal) -> bool {
+    let is_single = |ballot: &Ballot| match &ballot.choice {
+        Choice::Approved(options) => options.len() == 1,
+        other => matches!(other, Choice::Unknown | Choice::Invalid),
+    };
+    let is_of_several = ["approval", "ranked-choice", "copeland", "weighted", "quadratic"].contains(&proposal.kind.as_str());
+    proposal.is_poll && !is_of_several && proposal.ballots.iter().all(is_single)
+}
+
 /// Names the first proposals, and counts the others.
-fn named(ids: &[&str]) -> String {
+pub fn named(ids: &[&str]) -> String {
     let (first, others) = ids.split_at(ids.len().min(3));
     let more = if others.is_empty() { String::new() } else { format!(" and {} more", others.len()) };
     format!("`{}`{more}", first.join("`, `"))

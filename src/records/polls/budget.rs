@@ -18,10 +18,18 @@ const MAX_RAISED_CELLS: usize = 200_000_000;
 /// What a step costs however small the poll is.
 const MIN_CELLS_PER_STEP: usize = 200;
 
+/// Money is counted in so small a unit that the budget, or a step of raising it, has up to this many.
+const MAX_UNITS: u64 = 1_000_000_000_000_000;
+
+/// Units that are added to equal shares. The engine rounds shares and payments, so supporters who have exactly a project's cost
+/// would otherwise miss it. A unit is at most a millionth.
+const TOLERANCE: u64 = 5_000;
+
 /// Returns the options that are funded, in the order of `scores`. Equal shares take every option that a ballot names as approved.
 pub fn funded(ballots: &Ballots, scores: &[(u32, Amount)], terms: &PollTerms, method: Method) -> Result<Vec<u32>, String> {
-    // In millionths, because each voter's part of the budget is rounded down.
-    let money = |amount: Amount| Money(amount.to_weight().0);
+    let (budget, step) = (terms.budget.unwrap_or_default(), ballots.weight());
+    let per_millionth = (MAX_UNITS / budget.max(step).to_weight().0.max(1)).max(1);
+    let money = |amount: Amount| Money(amount.to_weight().0.saturating_mul(per_millionth));
     let mut table = Table::default();
     for (option, score) in scores {
         let cost = terms.costs.get(*option as usize - 1).ok_or_else(|| format!("option {option} has no cost"))?;
@@ -33,14 +41,14 @@ pub fn funded(ballots: &Ballots, scores: &[(u32, Amount)], terms: &PollTerms, me
         add_approvals(ballots, scores, &mut table)?;
     }
     let by = if is_shared_equally { Sharing::EqualShares } else { Sharing::Greedy };
-    let budget = money(terms.budget.unwrap_or_default());
+    let budget = money(budget);
     let round =
         Round { body: String::new(), every: Ticks(1), budget, by, weight: Basis::PerSeat, curve: Curve::Linear, cap: None };
-    round.share_out(budget, &mut table);
+    round.share_out(Money(budget.0.saturating_add(if is_shared_equally { TOLERANCE } else { 0 })), &mut table);
     let mut passes = table.passes.clone();
     match method {
         Method::GreedyNoSkip => passes.truncate(passes.iter().take_while(|passes| **passes).count()),
-        Method::EqualSharesAdd1 => passes = raise_shares(&round, ballots, &mut table)?,
+        Method::EqualSharesAdd1 => passes = raise_shares(&round, money(step), ballots.lists().len(), &mut table)?,
         _ => {}
     }
     Ok(scores.iter().zip(passes).filter(|(_, passes)| *passes).map(|((option, _), _)| *option).collect())
@@ -50,18 +58,16 @@ pub fn funded(ballots: &Ballots, scores: &[(u32, Amount)], terms: &PollTerms, me
 ///
 /// # Source
 /// `equalshares/add1` in `pabulib-checker` 1.0.8.
-fn raise_shares(round: &Round, ballots: &Ballots, table: &mut Table) -> Result<Vec<bool>, String> {
-    let lists = ballots.lists();
-    let step = lists.values().copied().sum::<Amount>().to_weight();
+fn raise_shares(round: &Round, step: Money, n_lists: usize, table: &mut Table) -> Result<Vec<bool>, String> {
     let mut passes = table.passes.clone();
     let mut shared = round.budget.0 - round.budget.0 % step.0.max(1);
-    let max_steps = MAX_RAISED_CELLS / (table.requests.len() * lists.len()).max(MIN_CELLS_PER_STEP);
+    let max_steps = MAX_RAISED_CELLS / (table.requests.len() * n_lists).max(MIN_CELLS_PER_STEP);
     for _ in 0..max_steps {
         if table.requests.iter().zip(&passes).all(|(request, passes)| *passes || request.count.yes.weight.0 == 0) {
             return Ok(passes);
         }
         shared = shared.saturating_add(step.0);
-        round.share_out(Money(shared), table);
+        round.share_out(Money(shared.saturating_add(TOLERANCE)), table);
         let funded = table.requests.iter().zip(&table.passes).filter(|(_, passes)| **passes);
         if funded.map(|(request, _)| u128::from(request.cost.0)).sum::<u128>() > u128::from(round.budget.0) {
             return Ok(passes);

@@ -13,6 +13,7 @@ use crate::rule::{Keys, Ranked, Rules};
 use folkmoot_model::scenario::Problems;
 use scores::Ballots;
 use std::cmp::Reverse;
+use std::collections::BTreeSet;
 
 /// The result of a poll. Options are numbered from 1.
 #[derive(Clone)]
@@ -37,22 +38,19 @@ impl Method {
         match self {
             Method::Sum => true,
             Method::Quadratic => proposal.ballots.iter().any(|ballot| matches!(ballot.choice, Choice::Split(_))),
-            Method::RunOff | Method::Copeland | Method::CopelandWithTies | Method::Borda | Method::Stv | Method::Meek => {
-                is_ranked(proposal)
-            }
-            Method::Greedy | Method::GreedyNoSkip | Method::EqualShares | Method::EqualSharesAdd1 => {
-                proposal.poll.budget.is_some()
-            }
+            _ if self.counts_ranks() => is_ranked(proposal),
+            _ => proposal.poll.budget.is_some(),
         }
+    }
+
+    fn counts_ranks(self) -> bool {
+        matches!(self, Method::RunOff | Method::Copeland | Method::CopelandWithTies | Method::Borda | Method::Stv | Method::Meek)
     }
 }
 
 fn is_ranked(proposal: &Proposal) -> bool {
-    let is_counted_by_rank = matches!(
-        proposal.poll.method,
-        Some(Method::RunOff | Method::Copeland | Method::CopelandWithTies | Method::Borda | Method::Stv | Method::Meek)
-    );
-    is_counted_by_rank || proposal.ballots.iter().any(|ballot| matches!(ballot.choice, Choice::Ranked(_)))
+    proposal.poll.method.is_some_and(Method::counts_ranks)
+        || proposal.ballots.iter().any(|ballot| matches!(ballot.choice, Choice::Ranked(_)))
 }
 
 /// Returns the method by which the source counts a poll. Where it states none, Snapshot's names of kinds and the ballots decide.
@@ -142,7 +140,9 @@ pub fn count(proposal: &Proposal, terms: &PollTerms, adjust: &dyn Fn(Amount) -> 
         }
     };
     let mut scores = Vec::from_iter(ballots.options.iter().copied().zip(totals));
-    scores.sort_by_key(|(_, score)| Reverse(*score));
+    // A tie decides what else fits a budget, so it is broken as the source broke it.
+    let funded = BTreeSet::from_iter(proposal.stated_winners.iter().filter(|_| terms.budget.is_some()));
+    scores.sort_by_key(|(option, score)| (Reverse(*score), !funded.contains(option)));
     let eligible = &scores[..scores.partition_point(|(_, score)| *score >= terms.min_score.unwrap_or_default())];
     let n_places = terms.seats.map_or(eligible.len(), |_| seats.min(eligible.len()));
     let winners = match (elected, terms.budget) {

@@ -35,6 +35,10 @@ impl<'p> Ballots<'p> {
         Ballots { options: Vec::from_iter(options), cast }
     }
 
+    pub fn weight(&self) -> Amount {
+        self.cast.iter().map(|(_, weight)| *weight).sum()
+    }
+
     fn position(&self, option: u32) -> usize {
         self.options.partition_point(|other| *other < option)
     }

@@ -6,6 +6,7 @@
 use super::anonymous::{Pile, add_poll, stem};
 use crate::amount::Amount;
 use crate::ballot::Choice;
+use crate::import::checks::compare;
 use crate::import::draft::Draft;
 use crate::invalid;
 use crate::method::Method;
@@ -82,6 +83,8 @@ struct Columns {
     name: Option<usize>,
     cost: Option<usize>,
     score: Option<usize>,
+    /// The ballots that name a project, where that is not its score.
+    n_voters: Option<usize>,
     selected: Option<usize>,
     vote: Option<usize>,
     points: Option<usize>,
@@ -98,6 +101,8 @@ struct Budget {
     options: BTreeMap<String, u32>,
     voters: BTreeSet<String>,
     piles: Vec<Pile>,
+    /// For each option, the ballots that are said to name it, and those that do.
+    n_voters: Vec<(Option<Amount>, Amount)>,
 }
 
 impl Budget {
@@ -123,6 +128,7 @@ impl Budget {
             name: find("name"),
             cost: find("cost"),
             score: find(if self.vote_type == Some(VoteType::Approval) { "votes" } else { "score" }),
+            n_voters: find("votes").filter(|_| self.vote_type != Some(VoteType::Approval)),
             selected: find("selected"),
             vote: find("vote"),
             points: find("points"),
@@ -147,8 +153,11 @@ impl Budget {
         let no_cost = || line.error(&format!("the cost of `{id}`"), "an empty cell", "fill it in");
         self.poll.poll.costs.push(line.amount(self.columns.cost)?.ok_or_else(no_cost)?);
         self.poll.stated_scores.push(line.amount(self.columns.score)?);
+        self.n_voters.push((line.amount(self.columns.n_voters)?, Amount::ZERO));
+        let selected = line.amount(self.columns.selected)?;
+        self.poll.states_no_winner = selected == Some(Amount::ZERO) && (option == 1 || self.poll.states_no_winner);
         // 2 and 3 mark projects that a city's own rules have added.
-        if line.amount(self.columns.selected)?.is_some_and(|selected| selected > Amount::ZERO) {
+        if selected > Some(Amount::ZERO) {
             self.poll.stated_winners.push(option);
         }
         Ok(())
@@ -164,6 +173,8 @@ impl Budget {
         let unknown = |id| line.error("the id of a project", &format!("`{id}`"), "add it to `PROJECTS`, or correct the vote");
         let options = list(self.columns.vote).map(|id| self.options.get(id).copied().ok_or_else(|| unknown(id)));
         let mut options: Vec<u32> = options.collect::<Result<_, _>>()?;
+        let weight = line.amount(self.columns.strength)?;
+        options.iter().for_each(|option| self.n_voters[*option as usize - 1].1 += weight.unwrap_or(Amount::ONE));
         let choice = if self.vote_type == Some(VoteType::Points)
             || self.columns.points.is_some() && self.vote_type == Some(VoteType::Ordinal)
         {
@@ -185,7 +196,7 @@ impl Budget {
             options.dedup();
             Choice::Approved(options)
         };
-        self.piles.push(Pile { choice, n_ballots: 1, weight: line.amount(self.columns.strength)? });
+        self.piles.push(Pile { choice, n_ballots: 1, weight });
         Ok(())
     }
 
@@ -267,6 +278,9 @@ pub fn read(file: &str, text: &str, draft: &mut Draft) -> Result<(), Problems> {
         (date(budget.meta("date_begin")), date(budget.meta("date_end")), budget.stated("num_votes", file)?);
     if budget.poll.stated_scores.iter().all(Option::is_none) {
         budget.poll.stated_scores.clear();
+    }
+    for (option, (stated, found)) in (1..).zip(budget.n_voters) {
+        compare(&mut budget.poll, format!("option_{option}_voters"), stated, found);
     }
     add_poll(file, Proposal { id: stem(file).to_owned(), opens, closes, ..budget.poll }, budget.piles, n_ballots, draft);
     Ok(())

@@ -148,7 +148,10 @@ fn read_totals(stats: &str, decimals: u32, subject: &mut Subject) {
         Amount::parse(of_kind.get(key)?, decimals)
     };
     subject.stated = ["for", "against", "abstain"].map(|kind| stated(kind, "votesCount", decimals));
-    subject.stated_ballots = TYPES.into_iter().map(|kind| stated(kind, "votersCount", 0)).sum();
+    // A Governor without abstentions has no row for them.
+    let has_abstentions = stats.iter().filter_map(|stat| stat.get("type")).any(|kind| kind.eq_ignore_ascii_case("abstain"));
+    let kinds = if has_abstentions { &TYPES[..] } else { &TYPES[..2] };
+    subject.stated_ballots = kinds.iter().map(|kind| stated(kind, "votersCount", 0)).sum();
     if let Some(kind) =
         stats.iter().filter_map(|stat| stat.get("type")).find(|kind| support_of(kind).is_none() && !is_pending(kind))
     {

@@ -4,7 +4,7 @@ use super::{Columns, KEY_COLUMN, MAX_DEPTH, Rows, elements, fill, flatten, is_li
 use crate::table::{Body, Table, Visitor};
 use folkmoot_model::scenario::{Problems, nearest_or_all};
 use serde_json::value::RawValue;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// What a heading may put after the key of a list.
 const LIST_SIGN: &str = "[]";
@@ -71,6 +71,9 @@ impl<'t> Table<'t> {
     /// When they lead into two lists side by side, or to a field that a list's items lack.
     pub fn nested(&self, headings: &[&str]) -> Result<Option<Table<'t>>, Problems> {
         let Body::Json(rows) = &self.body else { return Ok(None) };
+        // A mapping may name one column twice.
+        let mut seen = BTreeSet::new();
+        let headings = &Vec::from_iter(headings.iter().copied().filter(|heading| seen.insert(*heading)))[..];
         let missing = || headings.iter().filter(|heading| self.column(heading).is_none());
         let own_list = |heading| inside(rows.key.as_deref()?, heading);
         let below_own_list: Option<Vec<&str>> = headings.iter().map(|heading| own_list(heading)).collect();

@@ -86,20 +86,39 @@ fn each_rule_of_pabulib_funds_its_own_projects() {
 }
 
 #[test]
-fn points_and_ranks_give_the_scores_that_pabulib_states() {
-    for (vote_type, votes, scores) in [
-        ("ordinal", "vote\n1;b,a\n2;b,c\n", [1, 4, 1]),
-        ("cumulative", "vote;points\n1;b,a,b;3,1,1\n2;c;5\n", [1, 4, 5]),
-        ("scoring", "vote;points\n1;a,b;0,2\n2;;\n", [0, 2, 0]),
+fn stated_winners_may_break_a_tie_and_nothing_else() {
+    for (selected, votes, expected) in [
+        ([1, 0], "a\n2;b", ""),
+        ([0, 1], "a\n2;b", ""),
+        ([1, 1], "a\n2;b", "town,winner_differs,a | b,a"),
+        ([0, 1], "a\n2;a,b", "town,winner_differs,b,a"),
+        ([0, 0], "a\n2;a,b", "town,winner_differs,none,a"),
     ] {
-        let projects = String::from_iter(["a", "b", "c"].iter().zip(scores).map(|(id, score)| format!("{id};1;9;{score}\n")));
+        let projects = format!("project_id;cost;selected\na;60;{}\nb;60;{}", selected[0], selected[1]);
+        let text =
+            format!("META\nbudget;100\nvote_type;approval\nrule;greedy\nPROJECTS\n{projects}\nVOTES\nvoter_id;vote\n1;{votes}\n");
+        assert_eq!(rows(&import(&[("town.pb", &text)]), "problems.csv").concat(), expected);
+    }
+}
+
+#[test]
+fn points_and_ranks_give_the_scores_that_pabulib_states() {
+    for (vote_type, votes, scores, n_voters, n_differing) in [
+        ("ordinal", "vote\n1;b,a\n2;b,c\n", [1, 4, 1], [1, 2, 1], 0),
+        ("cumulative", "vote;points\n1;b,a;4,1\n2;c;5\n", [1, 4, 5], [9, 1, 1], 1),
+        ("cumulative", "vote;points\n1;b,a,b;3,1,1\n2;c;5\n", [1, 4, 5], [1, 2, 1], 0),
+        ("scoring", "vote;points\n1;a,b;0,2\n2;;\n", [0, 2, 0], [1, 1, 0], 0),
+    ] {
+        let projects = String::from_iter(
+            ["a", "b", "c"].iter().zip(0..).map(|(id, at)| format!("{id};1;{};{}\n", n_voters[at], scores[at])),
+        );
         let text = format!(
             "META\nkey;value\nbudget;1\nvote_type;{vote_type}\nrule;greedy\nPROJECTS\nproject_id;cost;votes;score\n{projects}VOTES\nvoter_id;{votes}"
         );
         let imported = import(&[("town.pb", &text)]);
         assert_eq!(
             (imported.summary.incomplete, poll(&imported).scores[0][0].1.votes() as i32),
-            (0, *scores.iter().max().unwrap())
+            (n_differing, *scores.iter().max().unwrap())
         );
     }
 }

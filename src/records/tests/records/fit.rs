@@ -54,6 +54,7 @@ fn members_who_never_voted_are_as_many_and_hold_as_much_as_the_rule_says() {
         (weights, "members = 40\nweight = 'per_seat'", Some("37 of 1")),
         (None, "members = 40\nquorum.square_root = 0.3", Some("37 of 1")),
         (None, "electorate = 40", Some("37 of 1")),
+        (None, "members = 39\nelectorate = 903", Some("36 of 25")),
         (None, "members = 799_997", Some("399997 of 2")),
         (None, "majority = 'half'", None),
     ] {
@@ -93,6 +94,14 @@ fn a_roll_keeps_those_who_were_always_absent() {
     assert_eq!(unnamed(&fitted(&[("v.csv", &changing)])).as_deref(), Some("2 of 50"), "no register fits every proposal");
     let unweighted = constant.replace(",weight", "").replace(",50", "").replace(",880", "").replace(",5", "");
     assert_eq!(unnamed(&fitted(&[("v.csv", &unweighted)])).as_deref(), Some("2 of 1"));
+}
+
+#[test]
+fn a_voter_who_took_part_only_in_a_poll_is_a_member() {
+    let votes = ballots(Some([50, 30, 20])) + "P,Elm,1>2,880\nP,Ash,2>1,7\n";
+    let fitted = fitted(&[("v.csv", &votes)]);
+    assert_eq!((column(&fitted, 0).pop(), fitted.estimates.voters), (Some("Elm".to_owned()), 3));
+    assert_eq!(column(&fitted, 2), ["50", "30", "20", "880"]);
 }
 
 #[test]

@@ -179,4 +179,10 @@ fn tally_joins_votes_to_the_proposal_of_their_governor_and_checks_abstentions() 
     let report = count(&import(&[("v.jsonl", &votes), ("p.jsonl", &proposals)]));
     assert_eq!(tallies(&report), ["901 4 0 0", "902 0 0 4"]);
     assert_eq!((report.left_out.incomplete, report.left_out.unsupported), (1, 1));
+    for (n_voters, n_incomplete) in [(1, 0), (5, 1)] {
+        let stats = format!(r#""for", "votersCount": {n_voters}}}, {{"type": "against", "votersCount": 0"#);
+        let proposal = proposal(1, "governoralpha", 0).replace(r#""abstain""#, &stats);
+        let [votes, proposals] = [vote(1, "for"), proposal].map(|object| format!("[{object}]"));
+        assert_eq!(import(&[("v.json", &votes), ("p.json", &proposals)]).summary.incomplete, n_incomplete);
+    }
 }

@@ -63,8 +63,37 @@ fn an_election_fills_its_seats_and_is_compared_with_the_stated_winners() {
     assert_eq!(counted(&election(12)).polls[0].leaders[0], [1, 3]);
     assert_eq!([12, 11].map(|second| election(second).summary.differing_results.len()), [0, 1]);
     assert!(said(&group(&poll(1, r#""poll_type": "stv", "stv_method": "warren""#, &TREES, &ballots)), "`warren`"));
-    let short = poll(1, r#""poll_type": "stv""#, &[r#""name": "Oak", "total_score": 2"#, TREES[1]], &["1 2"]);
-    assert!(said(&group(&short), "do not add up"));
+}
+
+#[test]
+fn every_figure_of_an_option_is_compared() {
+    let motion = [AGREE, DISAGREE, r#""name": "Block""#];
+    let icons =
+        [r#""name": "Ja", "icon": "agree""#, r#""name": "Nee", "icon": "disagree""#, r#""name": "Tja", "icon": "abstain""#];
+    let (ticks, ranks, points) = (["1", "1", "- 1"], ["1 2", "1", "2 1"], ["9 0", "1 2", "0 0"]);
+    for (kind, labels, ballots, counts, key, figures, expected) in [
+        ("proposal", motion, ticks, "[2, 1, 0]", "total_score", [2, 1, 0], ""),
+        ("proposal", motion, ticks, "[]", "total_score", [2, 0, 1], "option_2 option_3"),
+        ("proposal", motion, ticks, "[3, 1, 0]", "total_score", [2, 1, 0], "yes"),
+        ("proposal", motion, ticks, "[2, 1, 0]", "total_score", [3, 1, 0], "yes"),
+        ("proposal", motion, ticks, "[3, 1, 0]", "voter_count", [2, 1, 0], "yes"),
+        ("proposal", motion, ticks, "[]", "voter_count", [5, 1, 0], "option_1_voters"),
+        ("proposal", icons, ticks, "[]", "total_score", [2, 1, 4], "abstain"),
+        ("stv", TREES, ranks, "[4, 3, 0]", "voter_count", [3, 2, 0], ""),
+        ("stv", TREES, ranks, "[]", "total_score", [4, 5, 0], "option_2"),
+        ("score", TREES, points, "[10, 2, 0]", "voter_count", [3, 1, 0], ""),
+        ("score", TREES, points, "[10, 3, 0]", "voter_count", [1, 3, 0], "option_2 option_1_voters"),
+    ] {
+        let options = [0, 1, 2].map(|at| format!(r#"{}, "{key}": {}"#, labels[at], figures[at]));
+        let fields = format!(r#""poll_type": "{kind}", "stance_counts": {counts}"#);
+        let text = poll(1, &fields, &options.each_ref().map(String::as_str), &ballots);
+        for text in [text.repeat(2), text] {
+            let found = Vec::from_iter(group(&text).summary.discrepancies.into_iter().map(|it| it.total));
+            assert_eq!(found.join(" "), expected, "{kind} {counts} {key} {figures:?}");
+        }
+    }
+    let unknown = |ballot| said(&group(&poll(1, r#""poll_type": "poll""#, &TREES, &[ballot])), "options that the export lacks");
+    assert_eq!(["1 - 1", "1 - - 1"].map(unknown), [false, true]);
 }
 
 #[test]

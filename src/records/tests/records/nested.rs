@@ -44,6 +44,7 @@ fn a_confirmation_of_a_safe_is_a_yes_towards_its_quorum() {
     let pages = [page("0x1", &["0xa", "0xb"]), page("0x2", &["0xa"])].join("\n");
     let imported = import(&[("safe.json", &pages), ("map.toml", &example("safe"))]);
     assert_eq!(rows(&imported, "ballots.csv"), ["0x1,0xa,yes,,", "0x1,0xb,yes,,", "0x2,0xa,yes,,"]);
+    assert!(imported.notes.iter().all(|note| !note.message.contains("ignoring")), "{:?}", imported.notes);
     let report = folkmoot_records::recount(&imported.record, None, false).unwrap();
     assert_eq!((report.passed[0], report.left_out.open, report.decisive.len()), (1, 1, 2));
 }

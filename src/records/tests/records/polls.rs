@@ -58,6 +58,11 @@ fn equal_shares_fund_a_minority_that_the_greedy_rule_passes_over() {
     assert_eq!(count(&ballots, terms, "method = 'equal_shares'").unwrap().leaders, [[1, 2], [1, 3]]);
     assert_eq!(count(&ballots, terms, "budget = 99").unwrap().leaders, [[1, 2], [1, 3]]);
     assert_eq!(count(&ballots, terms, "budget = 89").unwrap().leaders[1], [1]);
+    let thirds = [("1", "1"), ("1", "1+2"), ("1", "1+3")];
+    for (cost, funded) in [("100", &[1][..]), ("100.01", &[])] {
+        let terms = format!("budget = 100\ncosts = [{cost}, 99, 99]");
+        assert_eq!(count(&thirds, &terms, "method = 'equal_shares'").unwrap().leaders[1], funded, "{cost}");
+    }
 }
 
 #[test]

@@ -62,7 +62,28 @@ fn copeland_compares_pairs_and_leaves_invalid_ballots_out_of_its_total() {
     let ballots = [("[1, 2, 3]", 4), ("[3, 2, 1]", 3), ("[2, 1, 3]", 2), ("[1]", 5)];
     let imported = one(&format!(r#""type": "copeland", {THREE}, {scores}"#), &ballots);
     assert_eq!(counted(&imported, "").polls[0].leaders[0], [2]);
-    assert_eq!(one(&format!(r#""type": "ranked-choice", {THREE}, {scores}"#), &ballots).summary.incomplete, 1);
+    assert!(!imported.summary.may_have_answers);
+    for (kind, total, n_incomplete) in [("copeland", 9, 0), ("copeland", 500, 1), ("ranked-choice", 9, 1)] {
+        let fields = format!(r#""type": "{kind}", {THREE}, "scores_total": {total}"#);
+        assert_eq!(one(&fields, &ballots).summary.incomplete, n_incomplete, "{kind} {total}");
+    }
+}
+
+#[test]
+fn the_choices_of_a_basic_proposal_go_by_position_unless_a_label_or_the_mapping_says_otherwise() {
+    for (kind, labels, mapping, choice) in [
+        ("basic", r#""Ship it", "Veto", "Abstain""#, "", "no"),
+        ("basic", r#""赞成", "反对""#, "", "no"),
+        ("basic", r#""Against", "For""#, "", "yes"),
+        ("basic", r#""Against", "Ship it""#, "", "2"),
+        ("basic", r#""Ship it", "Veto""#, "ballots.polls = true", "2"),
+        ("single-choice", r#""Ship it", "Veto""#, "", "2"),
+    ] {
+        let json = export(&[(format!(r#""type": "{kind}", "choices": [{labels}], "scores": [0, 1]"#), vec![("2", 1)])]);
+        let imported = import(&[("s.json", &json), ("m.toml", &format!("decimals = 0\n{mapping}"))]);
+        assert_eq!(rows(&imported, "ballots.csv")[0].split(',').nth(2), Some(choice), "{labels}");
+        assert_eq!((imported.summary.incomplete, imported.summary.may_have_answers), (0, choice == "2"), "{labels}");
+    }
 }
 
 #[test]

@@ -27,8 +27,15 @@ fn each_option_is_compared_with_its_stated_score() {
 
 #[test]
 fn abstentions_are_compared_too() {
-    let imported = snapshot("basic", r#"["For", "Against", "Abstain"]"#, "[3, 0, 7]", &[("1", 3), ("3", 2)]);
-    assert_eq!(rows(&imported, "problems.csv"), ["0x1,abstain_differs,7,2"]);
+    for (scores, expected) in [
+        ("[3, 0, 7]", "0x1,abstain_differs,7,2"),
+        ("[3, 0]", ""),
+        ("[4, 0]", "0x1,yes_differs,4,3"),
+        ("[3, 0, 2, 5]", "0x1,option_4_differs,5,0"),
+    ] {
+        let imported = snapshot("basic", r#"["For", "Against", "Abstain"]"#, scores, &[("1", 3), ("3", 2)]);
+        assert_eq!(rows(&imported, "problems.csv").concat(), expected);
+    }
 }
 
 #[test]

@@ -9,9 +9,10 @@ use crate::amount::Amount;
 use crate::ballot::Answer;
 use crate::import::draft::Draft;
 use crate::import::mapping::Mapping;
+use crate::import::summary::named;
 use crate::method::Method;
 use crate::record::{ANONYMOUS, Outcome};
-use crate::table::{Row, Table, parse_objects};
+use crate::table::{Row, Table, parse_list, parse_objects};
 use folkmoot_model::scenario::Problems;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -35,6 +36,8 @@ struct Rows {
     options: Vec<(i64, String, PollOption)>,
     stances: Vec<(Stance, BallotId, ScoresById)>,
     elected: Vec<String>,
+    /// The total of each option, by rising priority.
+    stance_counts: Vec<Option<Amount>>,
 }
 
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
@@ -80,6 +83,12 @@ pub fn read_group(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Result
     if !unknown.is_empty() {
         let message = format!("skipping unknown tables that refer to polls: `{}`", Vec::from_iter(unknown).join("`, `"));
         draft.warn(table.file, &message, "if they bear on the count, compare its results with those that Loomio shows");
+    }
+    let lacking =
+        Vec::from_iter(group.polls.iter().filter(|rows| rows.lacks_option(&group.choices)).map(|rows| &*rows.poll.proposal.id));
+    if !lacking.is_empty() {
+        let message = format!("not counting scores for options that the export lacks, on {}", named(&lacking));
+        draft.warn(table.file, &message, "unless those options were removed from the poll, export the group again");
     }
     for rows in group.polls {
         rows.joined(&group.choices).add_to(table.file, mapping, draft)?;
@@ -136,6 +145,7 @@ impl Group<'_> {
         if poll.proposal.kind == "stv" {
             rows.elected = self.read_election(row, poll, file, draft)?;
         }
+        rows.stance_counts = parse_list(self.text(row, "stance_counts")).iter().map(|total| Amount::parse(total, 0)).collect();
         rows.is_listed = true;
         rows.is_anonymous = self.text(row, "anonymous") == "true";
         rows.has_equal_votes = ["vote_weights_enabled", "weighted_voting"].iter().any(|field| self.text(row, field) == "false");
@@ -191,7 +201,12 @@ impl Group<'_> {
         });
         let (name, total) = (self.text(row, "name").to_owned(), total_of(row, self.field("total_score"))?);
         let (priority, id) = (self.text(row, "priority").parse().unwrap_or(0), self.text(row, "id").to_owned());
-        self.polls[at].options.push((priority, id, PollOption { name, answer, total, rank: None, requirement }));
+        let n_voters = row.amount(self.field("voter_count"), 0)?;
+        self.polls[at].options.push((
+            priority,
+            id,
+            PollOption { name, answer, total, n_voters, requirement, ..PollOption::default() },
+        ));
         Ok(())
     }
 
@@ -221,16 +236,33 @@ impl Group<'_> {
     }
 }
 
+/// Returns a ballot's scores, which its own row has or else rows of their own.
+fn scores_of<'s>(id: &BallotId, own: &'s ScoresById, choices: &'s BTreeMap<BallotId, ScoresById>) -> &'s ScoresById {
+    choices.get(id).filter(|_| own.is_empty()).unwrap_or(own)
+}
+
 impl Rows {
+    /// Returns whether a ballot has a score for an option that is not among the poll's.
+    fn lacks_option(&self, choices: &BTreeMap<BallotId, ScoresById>) -> bool {
+        let known = BTreeSet::from_iter(self.options.iter().map(|(_, id, _)| id));
+        let cast = self.stances.iter().filter(|(stance, ..)| stance.is_cast);
+        let mut scores = cast.flat_map(|(_, id, own)| scores_of(id, own, choices));
+        !known.is_empty() && scores.any(|(option, _)| !known.contains(option))
+    }
+
     /// Returns the poll, with options by their numbers instead of their ids. A row that the export repeats counts once.
     fn joined(mut self, choices: &BTreeMap<BallotId, ScoresById>) -> Poll {
         let (mut poll, mut numbers) = (self.poll, BTreeMap::new());
         self.options.sort_by(|one, other| (one.0, one.1.len(), &one.1).cmp(&(other.0, other.1.len(), &other.1)));
+        let is_ordered = self.options.windows(2).all(|pair| pair[0].0 < pair[1].0 || pair[0].1 == pair[1].1);
         for (_, id, option) in self.options {
             numbers.entry(id).or_insert_with(|| {
                 poll.options.push(option);
                 poll.options.len() as u32
             });
+        }
+        if is_ordered && self.stance_counts.len() == poll.options.len() {
+            poll.options.iter_mut().zip(self.stance_counts).for_each(|(option, total)| option.second_total = total);
         }
         if !self.is_listed || poll.options.is_empty() && poll.proposal.kind != "question" {
             poll.leave_out(format!("the export lacks its rows of `{}`", if self.is_listed { "poll_options" } else { "polls" }));
@@ -239,7 +271,7 @@ impl Rows {
         // Each export makes up new ids for secret ballots, so they are named by their position.
         let mut secret: BTreeMap<String, usize> = BTreeMap::new();
         for (mut stance, id, own) in self.stances {
-            let scores = choices.get(&id).filter(|_| own.is_empty()).unwrap_or(&own).iter().filter(|_| stance.is_cast);
+            let scores = scores_of(&id, &own, choices).iter().filter(|_| stance.is_cast);
             let scores = scores.filter_map(|(option, score)| Some((*numbers.get(option)?, *score)));
             stance.scores = BTreeMap::from_iter(scores).into_iter().collect();
             match id {

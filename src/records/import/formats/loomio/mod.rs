@@ -8,6 +8,7 @@
 mod group;
 mod requirements;
 mod sections;
+mod totals;
 
 pub use group::read_group;
 pub use sections::read_poll;
@@ -62,6 +63,10 @@ struct PollOption {
     /// What its icon says, in any language.
     answer: Option<Answer>,
     total: Option<Amount>,
+    /// The same, as the poll's `stance_counts` has it.
+    second_total: Option<Amount>,
+    /// The ballots that give it a score.
+    n_voters: Option<Amount>,
     /// Its place in the stated result.
     rank: Option<u32>,
     requirement: Option<Requirement>,
@@ -159,27 +164,6 @@ impl Poll {
         mapping.words.answers_of(&self.proposal.options).or_else(by_icons)
     }
 
-    /// Passes on the stated total of each option. Those of an election are sums of ranks, which a record does not keep.
-    fn state_totals(&mut self, file: &str, scores: Scores, answers: Option<&[Answer]>, draft: &mut Draft) {
-        let totals = Vec::from_iter(self.options.iter().map(|option| option.total));
-        if scores == Scores::Ranks {
-            let mut sums = vec![0.0; totals.len()];
-            self.stances.iter().flat_map(|stance| &stance.scores).for_each(|(option, rank)| sums[*option as usize - 1] += rank);
-            let differs = |(total, sum): (&Option<Amount>, f64)| total.is_some_and(|total| total != Amount::from_votes(sum));
-            if self.proposal.is_decided() && totals.iter().zip(sums).any(differs) {
-                let message = format!("the ranks on the ballots of `{}` do not add up to the stated totals", self.proposal.id);
-                draft.warn(file, &message, "ballots may be missing: export it again");
-            }
-        } else if totals.iter().any(Option::is_some) {
-            let sum = |answers: &[Answer], wanted| {
-                answers.iter().zip(&totals).filter(|(answer, _)| **answer == wanted).map(|(_, total)| *total).sum()
-            };
-            self.proposal.stated_yes = answers.and_then(|answers| sum(answers, Answer::Yes));
-            self.proposal.stated_no = answers.and_then(|answers| sum(answers, Answer::No));
-            self.proposal.stated_scores = totals;
-        }
-    }
-
     /// Adds the poll and its ballots to the draft.
     fn add_to(mut self, file: &str, mapping: &Mapping, draft: &mut Draft) -> Result<(), Problems> {
         self.proposal.options = self.options.iter().map(|option| option.name.clone()).collect();
@@ -192,7 +176,7 @@ impl Poll {
         if let Some(scores) = scores {
             let method = if scores == Scores::Ranks { self.proposal.poll.method.unwrap_or(Method::Stv) } else { Method::Sum };
             self.proposal.poll.method = answers.is_none().then_some(method);
-            self.state_totals(file, scores, answers.as_deref(), draft);
+            self.state_totals(scores, answers.as_deref());
         }
         self.apply_requirements(file, answers.as_deref(), draft);
         let is_weighted = self.is_weighted();
@@ -205,6 +189,7 @@ impl Poll {
         let listed = draft.listed(&id);
         listed.proposal = Proposal { id: listed.proposal.id.clone(), ..self.proposal };
         (listed.stated_ballots, listed.origin) = (self.n_decided, Origin::Loomio(self.export));
+        listed.answers.clone_from(&answers);
         for stance in &self.stances {
             let (mark, weight) = (stance.mark(scores, answers.as_deref()), is_weighted.then_some(stance.weight));
             draft.add_at(&|| stance.place.clone(), Cast { proposal: &id, voter: &stance.voter, mark, weight, time: stance.time });

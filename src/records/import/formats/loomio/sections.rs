@@ -92,6 +92,7 @@ fn read_results(table: &Table, poll: &mut Poll, draft: &mut Draft) -> Result<(),
             // Of options with one name, nothing shows which row is whose.
             if let [at] = &same_name[..] {
                 poll.options[*at].total = total_of(row, score)?;
+                poll.options[*at].n_voters = row.amount(n_voters, 0)?;
                 poll.options[*at].rank = row.code(rank).parse().ok();
             }
             if row.text(format) == "iso8601" {

@@ -4,12 +4,13 @@
 //! snapshot-labs/sx-monorepo, `getProposalState` in `apps/ui/src/networks/offchain/api/index.ts`, and `apps/ui/src/helpers/quorum.ts`.
 
 use super::marks::{Form, REJECTION, SnapshotMark, voting_type};
-use crate::ballot::{Answer, Choice};
+use crate::ballot::Answer;
 use crate::import::draft::{Draft, Entry, Known, Mark, ProposalDraft};
 use crate::import::formats::Origin;
 use crate::import::mapping::Mapping;
+use crate::import::words::Meaning;
 use crate::method::Method;
-use crate::record::Outcome;
+use crate::record::{Outcome, Proposal};
 use crate::rule::{Counts, Keys, OwnThreshold};
 
 /// What the exports say of a proposal beyond what a record keeps.
@@ -35,7 +36,7 @@ pub fn settle(name: &str, mapping: &Mapping, draft: &mut Draft) {
         };
         settle_type(name, listed, mapping, draft);
         settle_quorum(name, listed, &stated, mapping, draft);
-        settle_ballots(name, listed, mapping, draft);
+        settle_ballots(name, listed, draft);
         if stated.has_provisional_scores && listed.stated_weight.is_none() && listed.proposal.stated_scores.is_empty() {
             draft.note(name, "not comparing the ballots with scores that are not final", "export the proposals again later");
         }
@@ -73,7 +74,8 @@ fn settle_type(name: &str, listed: &mut ProposalDraft, mapping: &Mapping, draft:
     match voting_type(&proposal.kind) {
         Some((form, method)) => {
             proposal.is_poll |= form != Form::Single;
-            let has_other_labels = !proposal.options.is_empty() && mapping.words.answers_of(&proposal.options).is_none();
+            listed.answers = mapping.words.answers_of(&proposal.options).or_else(|| by_position(name, proposal, mapping, draft));
+            let has_other_labels = !proposal.options.is_empty() && listed.answers.is_none();
             proposal.poll.method = (proposal.is_poll || has_other_labels).then_some(method);
         }
         None if proposal.kind.is_empty() => {}
@@ -84,10 +86,28 @@ fn settle_type(name: &str, listed: &mut ProposalDraft, mapping: &Mapping, draft:
     }
 }
 
+/// Returns what the options of a `basic` proposal mean whatever their author calls them, unless a label says otherwise.
+///
+/// # Source
+/// snapshot-labs/sx-monorepo, pull request 868.
+fn by_position(name: &str, proposal: &Proposal, mapping: &Mapping, draft: &mut Draft) -> Option<Vec<Answer>> {
+    let answers = [Answer::Yes, Answer::No, Answer::Abstain].get(..proposal.options.len())?.to_vec();
+    let fits = |word: &str, answer: Answer| mapping.words.known(word).is_none_or(|meaning| meaning == Meaning::Cast(answer));
+    let mut options = proposal.options.iter().zip(["1", "2", "3"]).zip(&answers);
+    let all_fit = options.all(|((label, number), answer)| fits(label, *answer) && fits(number, *answer));
+    if proposal.kind != "basic" || answers.len() < 2 || !all_fit {
+        return None;
+    }
+    let hint = "Snapshot counts them so; `polls = true` under `[ballots]` in a mapping reads them as options";
+    draft.note(name, "reading the choices of `basic` proposals as for, against and abstain, whatever their labels", hint);
+    Some(answers)
+}
+
 /// Gives a decision with a rejection quorum its own kind and rule, and each decision the outcome that Snapshot shows.
 fn settle_quorum(name: &str, listed: &mut ProposalDraft, stated: &Stated, mapping: &Mapping, draft: &mut Draft) {
     let (proposal, numbers) = (&mut listed.proposal, ["1", "2"].map(str::to_owned));
-    let answers = mapping.words.answers_of(if proposal.options.is_empty() { &numbers } else { &proposal.options });
+    let labels = if proposal.options.is_empty() { &numbers[..] } else { &proposal.options };
+    let answers = listed.answers.clone().or_else(|| mapping.words.answers_of(labels));
     let answers = answers.filter(|_| !proposal.is_poll).unwrap_or_default();
     // Snapshot goes by position, whatever the labels say.
     let is_in_order = answers.starts_with(&[Answer::Yes, Answer::No]) && !answers[2..].contains(&Answer::No);
@@ -121,7 +141,7 @@ fn settle_quorum(name: &str, listed: &mut ProposalDraft, stated: &Stated, mappin
     proposal.unsupported.get_or_insert(reason);
 }
 
-fn settle_ballots(name: &str, listed: &mut ProposalDraft, mapping: &Mapping, draft: &mut Draft) {
+fn settle_ballots(name: &str, listed: &mut ProposalDraft, draft: &mut Draft) {
     let is_unreadable = |entry: &Entry| match &draft.marks[entry.mark as usize].0 {
         Mark::Snapshot(mark) => mark.is_blank(),
         mark => *mark == Mark::Known(Known::Unreadable),
@@ -132,11 +152,6 @@ fn settle_ballots(name: &str, listed: &mut ProposalDraft, mapping: &Mapping, dra
         listed.entries.sort_by_key(|entry| !is_unreadable(entry));
     }
     let is_copeland = listed.proposal.poll.method == Some(Method::Copeland);
-    let is_invalid = |mark: &SnapshotMark| mark.choice(&listed.proposal, None, mapping) == Ok(Some(Choice::Invalid));
-    if is_copeland && listed.stated_weight.is_some() && marks_of(&listed.entries, &draft.marks).any(is_invalid) {
-        // This type alone leaves invalid ballots out of `scores_total`.
-        listed.stated_weight = None;
-    }
     let is_blank_report = n_unreadable == listed.entries.len() && marks_of(&listed.entries, &draft.marks).next().is_some();
     if is_blank_report && listed.proposal.is_decided() && (is_copeland || listed.proposal.kind.is_empty()) {
         let message =
