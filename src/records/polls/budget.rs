@@ -7,7 +7,8 @@ use crate::record::PollTerms;
 use folkmoot_base::rules::round::{Request, Round, Sharing, Table};
 use folkmoot_base::rules::weight::{Basis, Curve};
 use folkmoot_base::rules::{Count, Side};
-use folkmoot_base::units::{Money, Ticks};
+use folkmoot_base::units::{Money, Ticks, Weight};
+use std::collections::BTreeSet;
 
 /// Distinct ballots times options, up to which equal shares are worked out: the engine keeps eight bytes for each.
 const MAX_APPROVAL_CELLS: usize = 40_000_000;
@@ -26,17 +27,26 @@ const MAX_UNITS: u64 = 1_000_000_000_000_000;
 const TOLERANCE: u64 = 5_000;
 
 /// Returns the options that are funded, in the order of `scores`. Equal shares take every option that a ballot names as approved.
-pub fn funded(ballots: &Ballots, scores: &[(u32, Amount)], terms: &PollTerms, method: Method) -> Result<Vec<u32>, String> {
+///
+/// * `stated`: the source's winners. One without votes is funded greedily from what is left, as Pabulib does.
+pub fn funded(
+    ballots: &Ballots,
+    scores: &[(u32, Amount)],
+    terms: &PollTerms,
+    method: Method,
+    stated: &BTreeSet<&u32>,
+) -> Result<Vec<u32>, String> {
     let (budget, step) = (terms.budget.unwrap_or_default(), ballots.weight());
     let per_millionth = (MAX_UNITS / budget.max(step).to_weight().0.max(1)).max(1);
     let money = |amount: Amount| Money(amount.to_weight().0.saturating_mul(per_millionth));
+    let is_shared_equally = matches!(method, Method::EqualShares | Method::EqualSharesAdd1);
     let mut table = Table::default();
     for (option, score) in scores {
         let cost = terms.costs.get(*option as usize - 1).ok_or_else(|| format!("option {option} has no cost"))?;
-        let count = Count { yes: Side { seats: 0, weight: score.to_weight() }, ..Count::default() };
+        let weight = score.to_weight().max(Weight(u64::from(!is_shared_equally && stated.contains(option))));
+        let count = Count { yes: Side { seats: 0, weight }, ..Count::default() };
         table.requests.push(Request { cost: money(*cost), count });
     }
-    let is_shared_equally = matches!(method, Method::EqualShares | Method::EqualSharesAdd1);
     if is_shared_equally {
         add_approvals(ballots, scores, &mut table)?;
     }

@@ -147,7 +147,7 @@ pub fn count(proposal: &Proposal, terms: &PollTerms, adjust: &dyn Fn(Amount) -> 
     let n_places = terms.seats.map_or(eligible.len(), |_| seats.min(eligible.len()));
     let winners = match (elected, terms.budget) {
         (Some(elected), _) => elected,
-        (None, Some(_)) => budget::funded(&ballots, &eligible[..n_places], terms, method)?,
+        (None, Some(_)) => budget::funded(&ballots, &eligible[..n_places], terms, method, &funded)?,
         (None, None) => best(eligible, if terms.min_score.is_some() { n_places.max(1) } else { seats }),
     };
     Ok(PollResult { scores, winners })

@@ -81,6 +81,10 @@ fn each_rule_of_pabulib_funds_its_own_projects() {
     ] {
         assert_eq!(poll(&import(&[("town.pb", &BUDGET.replace("greedy", rule))])).leaders[0], funded, "{rule}");
     }
+    for (project, funded) in [("w;9;0;Well;1", &[1, 3, 4][..]), ("w;9;0;Well;0", &[1, 3]), ("w;10;0;Well;1", &[1, 3])] {
+        let text = BUDGET.replace("VOTES", &format!("{project}\nVOTES"));
+        assert_eq!(poll(&import(&[("town.pb", &text)])).leaders[0], funded, "{project}");
+    }
     let unknown = import(&[("town.pb", &BUDGET.replace("greedy", "lottery"))]);
     assert!(rows(&unknown, "problems.csv").concat().contains("`lottery`"));
 }
