@@ -1,8 +1,7 @@
 //! Settles a cell that has two meanings by the rest of its column. That takes another pass over the rows, so it is done on demand, once.
 
-use super::dates::{Orders, Written, Zone};
 use super::{Body, Row, Table, Writer};
-use crate::moment::Moment;
+use crate::moment::{Moment, Orders, Written, Zone};
 use folkmoot_model::scenario::Problems;
 use folkmoot_model::table::{ColumnNumbers, DecimalMark, Figure, THOUSANDS_HINT, is_missing};
 use std::cell::{Cell, OnceCell};

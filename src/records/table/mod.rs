@@ -2,18 +2,17 @@
 //! size.
 
 mod columns;
-mod dates;
 mod json;
 mod row;
 mod sections;
 mod skipped;
 mod times;
 
-pub use dates::{Orders, Written, time_of_day};
 pub use folkmoot_model::table::Score;
 pub use json::{parse_list, parse_objects};
 pub use row::Row;
 
+use crate::moment::Orders;
 use folkmoot_model::input::decode;
 use folkmoot_model::scenario::{Problem, Problems};
 use folkmoot_model::table::{Cells, DecimalMark, TableText};

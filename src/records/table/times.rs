@@ -1,9 +1,8 @@
 //! Reads a cell as a time: a date, a Unix time, a spreadsheet's day number or a block.
 
 use super::columns::Clock;
-use super::dates::{Orders, Written, Zone, time_of_day};
 use super::{Row, Writer, plain_name};
-use crate::moment::Moment;
+use crate::moment::{Moment, Orders, Written, Zone, time_of_day};
 use folkmoot_model::scenario::Problems;
 use folkmoot_model::table::Figure;
 

@@ -6,8 +6,8 @@ use crate::import::draft::{Draft, Entry};
 use crate::import::key::{IdReader, Role};
 use crate::import::mapping::{BallotColumns, Mapping};
 use crate::import::source::{Layout, line};
-use crate::moment::Moment;
-use crate::table::{Row, Table, time_of_day};
+use crate::moment::{Moment, time_of_day};
+use crate::table::{Row, Table};
 use folkmoot_model::scenario::Problems;
 
 /// What secret ballots have in place of a name.

@@ -1,6 +1,9 @@
 //! The times in a record: dates, Unix times and block numbers.
 
-use crate::table::{Orders, Written};
+mod dates;
+
+pub use dates::{Orders, Written, Zone, time_of_day};
+
 use chrono::{DateTime, NaiveTime};
 use std::fmt;
 
