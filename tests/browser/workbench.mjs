@@ -288,7 +288,7 @@ task('present: by keyboard alone, on one screen, with titles as text', PARTNERSH
 })
 
 task('record: an export of past votes gives a fitted scenario and its results', null, async (bench, page) => {
-  await page.locator('input[type=file]').setInputFiles('src/cli/records/votes.csv')
+  await page.locator('input[type=file]').setInputFiles('src/folkmoot/cli/records/votes.csv')
   await bench.results()
   assert.match(await page.locator('.notice').innerText(), /fitted to 90 decisions.*assumed, not fitted/)
   assert.match(await page.locator('.route').innerText(), /260/)

@@ -72,7 +72,7 @@ mod tests {
 
     #[test]
     fn running_out_is_told_if_it_is_usual_or_both_possible_and_early() {
-        let text = include_str!("../../scenarios/all_honest.toml");
+        let text = include_str!("../../../scenarios/all_honest.toml");
         let scenario = Scenario::parse("two years", text).expect("a shipped scenario");
         for (share, month, expected) in [
             (0.5, 24.0, Some("The money runs out in month 24 of 24 (50 % of runs).")),

@@ -24,7 +24,7 @@ A vector with an invalid input fails with an error that names it; the others are
 Exit codes: 0 no vector failed; 1 a vector failed; 2 the file or one of its vectors is invalid.";
 
 /// The vectors that are checked unless `--vectors` names a file.
-const PUBLISHED_VECTORS: &str = include_str!("../../tests/vectors/published.json");
+const PUBLISHED_VECTORS: &str = include_str!("../../../tests/vectors/published.json");
 
 /// Check rules, indices and closed forms against published results
 #[derive(clap::Args)]

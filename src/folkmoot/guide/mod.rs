@@ -25,19 +25,19 @@ pub mod explaining {}
 ///
 /// These scripts read a result folder in pandas, polars, DuckDB and R, and compute the same means as `folkmoot summarize`:
 ///
-#[doc = concat!("```python\n", include_str!("../../tests/python/read_pandas.py"), "```")]
-#[doc = concat!("```python\n", include_str!("../../tests/python/read_polars.py"), "```")]
-#[doc = concat!("```python\n", include_str!("../../tests/python/read_duckdb.py"), "```")]
-#[doc = concat!("```r\n", include_str!("../../tests/r/read.R"), "```")]
+#[doc = concat!("```python\n", include_str!("../../../tests/python/read_pandas.py"), "```")]
+#[doc = concat!("```python\n", include_str!("../../../tests/python/read_polars.py"), "```")]
+#[doc = concat!("```python\n", include_str!("../../../tests/python/read_duckdb.py"), "```")]
+#[doc = concat!("```r\n", include_str!("../../../tests/r/read.R"), "```")]
 ///
 /// An engine for exploratory modelling can drive the program as a black box. This script does so with EMA Workbench:
 ///
-#[doc = concat!("```python\n", include_str!("../../tests/python/ema_black_box.py"), "```")]
+#[doc = concat!("```python\n", include_str!("../../../tests/python/ema_black_box.py"), "```")]
 pub mod other_tools {}
 
 /// Size limits, browsers, signals and file systems: see `docs/reference/limits.md` and `docs/reference/environment.md`.
 pub mod environment {}
 
 #[cfg(doctest)]
-#[doc = include_str!("../../docs/guides/library.md")]
+#[doc = include_str!("../../../docs/guides/library.md")]
 mod library {}
