@@ -108,6 +108,19 @@ pub fn money(currency: &str, amount: Money) -> String {
     exact_money(currency, if amount.0 < 100 * Money::MAJOR { amount } else { rounded })
 }
 
+/// Lists names: `nobody`, `a`, `a and b`, `a, b and c`.
+pub fn list(names: &[String]) -> String {
+    if names.is_empty() { "nobody".to_owned() } else { joined(names, "and") }
+}
+
+/// Joins names with a word before the last: `a`, `a or b`, `a, b or c`.
+pub fn joined(names: &[String], word: &str) -> String {
+    match names {
+        [first @ .., last] if !first.is_empty() => format!("{} {word} {last}", first.join(", ")),
+        _ => names.concat(),
+    }
+}
+
 /// Splits text at its spaces, except those inside a number or before its `%`.
 pub fn words(text: &str) -> Vec<&str> {
     let mut words = Vec::new();

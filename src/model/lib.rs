@@ -1,38 +1,12 @@
-//! The model of an organisation, its rules and members, and the simulation engine. Nothing here runs several organisations at
-//! once, writes files or draws plots.
+//! The model in words: what the rules say, what happened in a run, and the model's description. It also re-exports the engine.
 
-mod edits;
-mod problem;
-mod reuse;
-
-pub mod scenario;
-
-pub mod world;
-
-pub mod agents;
-
-pub mod attack;
-
-pub mod engine;
-
-pub mod event;
-
-pub mod control;
-
-pub mod story;
-
-pub mod metrics;
-
-pub mod drafting;
+pub use folkmoot_engine::{agents, attack, control, drafting, engine, event, metrics, scenario, world};
 
 pub mod odd;
-
-mod loading;
+pub mod story;
 
 // Shared with the other crates of the workspace; not part of the library's interface.
 #[doc(hidden)]
-pub mod input;
+pub use folkmoot_engine::{input, table};
 #[doc(hidden)]
 pub mod markdown;
-#[doc(hidden)]
-pub mod table;

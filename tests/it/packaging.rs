@@ -12,7 +12,7 @@ fn original(path: &str) -> String {
 #[test]
 fn the_presets_are_copies_of_the_shipped_scenarios() {
     for name in PRESETS.map(|preset| preset.name) {
-        expect_file![format!("../../src/model/scenario/presets/{name}.toml")]
+        expect_file![format!("../../src/engine/scenario/presets/{name}.toml")]
             .assert_eq(&original(&format!("scenarios/{name}.toml")));
     }
 }

@@ -269,7 +269,7 @@ fn columns_are_the_metrics_then_each_family_group_by_group() {
 
 #[test]
 fn events_are_only_ever_appended() {
-    let source = fs::read_to_string("src/model/event.rs").expect("sources are text");
+    let source = fs::read_to_string("src/engine/event.rs").expect("sources are text");
     let (_, rest) = source.split_once("pub enum Event {\n").expect("events are an enum");
     let (variants, _) = rest.split_once("\n}").expect("it ends");
     let lines = variants.lines().map(str::trim).filter(|line| line.starts_with(char::is_uppercase));

@@ -52,10 +52,10 @@ fn rules_roll_no_dice_and_nor_they_nor_power_do_io() {
 /// Tallies, thresholds, payments and weights are exact.
 #[test]
 fn money_and_votes_are_counted_in_integers() {
-    for place in ["src/base/rules", "src/model/attack"] {
+    for place in ["src/base/rules", "src/engine/attack"] {
         forbid(place, &["f64", "f32"]);
     }
-    let treasury = code(Path::new("src/model/world/money/treasury.rs"));
+    let treasury = code(Path::new("src/engine/world/money/treasury.rs"));
     assert!(treasury.len() > 100 && !treasury.iter().any(|line| line.contains("f64")));
     let units = code(Path::new("src/base/units.rs")).join(" ");
     assert!(units.contains("pub struct Money(pub u64)") && units.contains("pub struct Weight(pub u64)"));
@@ -64,21 +64,21 @@ fn money_and_votes_are_counted_in_integers() {
 #[test]
 fn agents_see_a_view_and_no_rule() {
     forbid(
-        "src/model/agents",
+        "src/engine/agents",
         &["World", "Mechanism", "Scenario", "crate::scenario", "Vote(Vote", "Optimistic", "Stage", "dice", "worth"],
     );
 }
 
 #[test]
 fn only_the_engine_and_the_world_change_the_world() {
-    for folder in ["src/model/agents", "src/model/metrics", "src/model/scenario", "src/model/story"] {
+    for folder in ["src/engine/agents", "src/engine/metrics", "src/engine/scenario", "src/model/story"] {
         forbid(folder, &["&mut World", "Simulation"]);
     }
 }
 
 #[test]
 fn a_run_depends_on_no_clock_thread_or_environment() {
-    for folder in ["src/base/rules", "src/model/agents", "src/model/world", "src/model/metrics"] {
+    for folder in ["src/base/rules", "src/engine/agents", "src/engine/world", "src/engine/metrics"] {
         forbid(
             folder,
             &["std::time", "std::thread", "std::env", "rayon", "HashMap", "HashSet", ".powf(", ".powi(", ".exp()", ".ln()"],
@@ -100,7 +100,7 @@ fn files_are_short() {
 /// Between crates the compiler refuses a circle. Within one, modules are taken away that name none of those left, until none is left.
 #[test]
 fn the_modules_of_a_room_form_no_circle() {
-    for room in ["src/base", "src/model", "src/records", "src/study"] {
+    for room in ["src/base", "src/engine", "src/model", "src/records", "src/study"] {
         let mut names: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
         let first_word = |text: &str| text.chars().take_while(|c| c.is_alphanumeric() || *c == '_').collect::<String>();
         for path in sources(room) {

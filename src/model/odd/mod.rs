@@ -15,6 +15,7 @@ use crate::story::{describe_insiders, plan_in_words};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::Judge;
 use folkmoot_base::units::Ticks;
+use folkmoot_engine::description;
 
 /// All seven elements. Submodels that the scenario has no use for are only named.
 ///
@@ -31,12 +32,12 @@ pub fn describe(scenario: &Scenario, stipulations: &[Stipulation], rules: &str) 
         ),
         false => ("", "Nobody joins later."),
     };
-    let start = include_str!("initialisation.md").trim_end();
+    let start = description::INITIALISATION.trim_end();
     let elements = [
         ("Purpose and patterns", format!("The question: *{}*\n\n{}", literal(&scenario.question), include_str!("purpose.md"))),
-        ("Entities, state variables and scales", format!("{}\n{}", include_str!("entities.md"), scales_section(scenario))),
-        ("Process overview and scheduling", format!("{}{first_step}", include_str!("schedule.md"))),
-        ("Design concepts", format!("{}\n{}", include_str!("concepts.md"), observation_section(scenario))),
+        ("Entities, state variables and scales", format!("{}\n{}", description::ENTITIES, scales_section(scenario))),
+        ("Process overview and scheduling", format!("{}{first_step}", description::SCHEDULE)),
+        ("Design concepts", format!("{}\n{}", description::CONCEPTS, observation_section(scenario))),
         ("Initialisation", format!("{start} {newcomers}\n\nPeople are drawn {drawn}. All values are listed in appendix A.\n")),
         ("Input data", input.to_owned()),
         ("Submodels", submodels_section(scenario, rules)),
@@ -88,49 +89,45 @@ fn submodels_section(scenario: &Scenario, rules: &str) -> String {
     let versions = || scenario.all_versions().map(|(.., rules)| rules);
     let kinds = || versions().flat_map(|rules| &rules.kinds);
     let stages = || kinds().flat_map(|kind| &kind.route);
-    let routes = format!("{}\n{}\n{rules}", include_str!("routes.md"), tables::mechanisms(scenario));
+    let routes = format!("{}\n{}\n{rules}", description::ROUTES, tables::mechanisms(scenario));
     let plan = describe_insiders(scenario).zip(plan_in_words(scenario)).map(|(who, (_, moves))| {
         let moves: String = moves.iter().map(|step| format!("- {}\n", literal(&format!("It {step}.")))).collect();
-        format!("{}\nHere the adversary is {}.\n\n{moves}", include_str!("adversary.md"), literal(&who))
+        format!("{}\nHere the adversary is {}.\n\n{moves}", description::ADVERSARY, literal(&who))
     });
     let all = [
-        ("Proposals", include_str!("proposals.md"), true),
-        ("Vigilance", include_str!("vigilance.md"), true),
-        ("Attention", include_str!("attention.md"), true),
-        ("Salience and rally", include_str!("participation.md"), organisation.participation != Default::default()),
-        ("Meetings", include_str!("meetings.md"), versions().flat_map(|rules| &rules.bodies).any(|body| body.meets.is_some())),
-        ("Convening meetings", include_str!("convening.md"), versions().flat_map(|rules| &rules.bodies).any(has_convening_rules)),
-        ("Submission windows", include_str!("windows.md"), kinds().any(|kind| kind.windows.is_some())),
-        ("Judgement and voice", include_str!("judgement.md"), true),
-        ("Hearings", include_str!("hearings.md"), stages().any(|stage| stage.judge != Judge::Nobody)),
-        ("Choices", include_str!("choices.md"), stages().any(|stage| matches!(stage.mechanism.asks(), Asks::Choice(_)))),
-        ("Elections", include_str!("elections.md"), bodies.iter().any(|body| body.elected.is_some())),
+        ("Proposals", description::PROPOSALS, true),
+        ("Vigilance", description::VIGILANCE, true),
+        ("Attention", description::ATTENTION, true),
+        ("Salience and rally", description::PARTICIPATION, organisation.participation != Default::default()),
+        ("Meetings", description::MEETINGS, versions().flat_map(|rules| &rules.bodies).any(|body| body.meets.is_some())),
+        ("Convening meetings", description::CONVENING, versions().flat_map(|rules| &rules.bodies).any(has_convening_rules)),
+        ("Submission windows", description::WINDOWS, kinds().any(|kind| kind.windows.is_some())),
+        ("Judgement and voice", description::JUDGEMENT, true),
+        ("Hearings", description::HEARINGS, stages().any(|stage| stage.judge != Judge::Nobody)),
+        ("Choices", description::CHOICES, stages().any(|stage| matches!(stage.mechanism.asks(), Asks::Choice(_)))),
+        ("Elections", description::ELECTIONS, bodies.iter().any(|body| body.elected.is_some())),
         ("Rules of decision", &routes, true),
-        ("Inactive members", include_str!("inactivity.md"), bodies.iter().any(|body| body.eligibility.inactive.is_some())),
-        ("Money", include_str!("money.md"), true),
-        ("Dues", include_str!("dues.md"), scenario.has_dues()),
-        ("Work", include_str!("work.md"), !scenario.cells.is_empty()),
-        ("Drift", include_str!("drift.md"), true),
-        ("Satisfaction and exit", include_str!("satisfaction.md"), true),
-        ("Leverage of funders", include_str!("leverage.md"), bodies.iter().any(|body| body.kind == BodyKind::TopLevelCell)),
-        ("Protest", include_str!("protest.md"), organisation.protest.is_some()),
-        ("Reputation", include_str!("reputation.md"), organisation.reputation.is_some()),
+        ("Inactive members", description::INACTIVITY, bodies.iter().any(|body| body.eligibility.inactive.is_some())),
+        ("Money", description::MONEY, true),
+        ("Dues", description::DUES, scenario.has_dues()),
+        ("Work", description::WORK, !scenario.cells.is_empty()),
+        ("Drift", description::DRIFT, true),
+        ("Satisfaction and exit", description::SATISFACTION, true),
+        ("Leverage of funders", description::LEVERAGE, bodies.iter().any(|body| body.kind == BodyKind::TopLevelCell)),
+        ("Protest", description::PROTEST, organisation.protest.is_some()),
+        ("Reputation", description::REPUTATION, organisation.reputation.is_some()),
         (
             "Sanctions",
-            include_str!("sanctions.md"),
+            description::SANCTIONS,
             versions().any(|rules| rules.organisation.sanctions.is_some()) || bodies.iter().any(|body| body.removal.is_some()),
         ),
         (
             "Audits and instalments",
-            include_str!("audits.md"),
+            description::AUDITS,
             versions().any(|rules| rules.organisation.audit.is_some()) || kinds().any(|kind| kind.instalments.is_some()),
         ),
-        ("Changes of the rules", include_str!("changes.md"), !scenario.changes.is_empty()),
-        (
-            "Membership",
-            include_str!("membership.md"),
-            scenario.evolves() || scenario.groups.iter().any(|group| group.lends.is_some()),
-        ),
+        ("Changes of the rules", description::CHANGES, !scenario.changes.is_empty()),
+        ("Membership", description::MEMBERSHIP, scenario.evolves() || scenario.groups.iter().any(|group| group.lends.is_some())),
         ("The adversary", plan.as_deref().unwrap_or_default(), plan.is_some()),
     ];
     numbered_submodels(scenario, &all)

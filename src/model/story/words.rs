@@ -3,6 +3,7 @@
 use crate::event::Outcome;
 use crate::event::{Means, Reason};
 use folkmoot_base::format;
+pub use folkmoot_base::format::{joined, list};
 use folkmoot_base::rules::choice::Mark;
 use folkmoot_base::rules::dual_governance::machine::State;
 use folkmoot_base::rules::optimistic::Ground;
@@ -79,19 +80,6 @@ pub fn after(clock: Clock, time: Ticks) -> String {
 /// The day of a moment, from 0.
 pub fn day(clock: Clock, at: Tick) -> String {
     number(clock.days(at.since(Tick(0))))
-}
-
-/// `nobody`, `a`, `a and b`, `a, b and c`.
-pub fn list(names: &[String]) -> String {
-    if names.is_empty() { "nobody".to_owned() } else { joined(names, "and") }
-}
-
-/// `a`, `a or b`, `a, b or c`, with this word before the last.
-pub fn joined(names: &[String], word: &str) -> String {
-    match names {
-        [first @ .., last] if !first.is_empty() => format!("{} {word} {last}", first.join(", ")),
-        _ => names.concat(),
-    }
 }
 
 /// The names of a few, the number of many.

@@ -78,7 +78,9 @@ impl TextRenderer<'_> {
     /// Returns all changes that must have begun before this one, directly or not.
     fn prerequisites(&self, change: &Change) -> ChangeSet {
         let changes = &self.scenario.changes;
-        let widen = |set: ChangeSet, _| set.iter().fold(set, |set, other| ChangeSet(set.0 | changes[other.idx()].after.0));
+        let widen = |set: ChangeSet, _| {
+            set.iter().fold(set, |set, other| changes[other.idx()].after.iter().fold(set, |set, earlier| set.with(earlier, true)))
+        };
         changes.iter().fold(change.after, widen)
     }
 

@@ -1,0 +1,203 @@
+//! How electors vote and recall, based on candidates' positions and on trust in them.
+//!
+#![doc = include_str!("../description/elections.md")]
+
+use crate::world::View;
+use folkmoot_base::rules::election::Ballot;
+use folkmoot_base::rules::tally::stv;
+use folkmoot_base::units::{BodyId, PartyId};
+use std::cmp::Reverse;
+
+/// What complete distrust costs a candidate, in squared distance; assumed. Members' ideal points are typically 0.25 apart.
+const DISTRUST_PENALTY: f64 = 10.0;
+/// How far an elector is from itself where most electors stand, so that votes for themselves would decide nothing: it prefers any
+/// other candidate whom it does not distrust by half.
+const SELF_PENALTY: f64 = DISTRUST_PENALTY / 2.0;
+/// How far it is from itself otherwise: nearer than any other candidate, except an insider's accomplice.
+const SELF_PREFERENCE: f64 = -0.5;
+/// Candidates on a ballot for the single transferable vote, unless more seats are open. It bounds the memory of a count.
+const MAX_PREFERENCES: usize = 100;
+/// The share of the dissatisfaction that makes a member leave at which it votes for a recall; assumed.
+const RECALL_SHARE_OF_EXIT_THRESHOLD: f64 = 0.5;
+
+/// Everybody votes for the candidates who are nearest to what it wants itself and whom it trusts; ties go by lot.
+///
+/// * `votes`: filled with the votes of each chair of the body.
+pub fn elect(view: View, body: BodyId, votes: &mut Vec<u64>) {
+    let (candidates, voters) = (Vec::from_iter(view.candidates(body)), Vec::from_iter(view.electors(body)));
+    Poll::new(view, body, &voters, candidates.len()).count_votes(view.votes_each(body), &candidates, votes);
+}
+
+/// A candidate's chair, and the candidate.
+type Candidate = (usize, PartyId);
+
+/// A candidate in one elector's order of preference, the smallest first: dislike, lot, and place among the candidates.
+type Preference = (f64, u64, usize);
+
+/// Those who vote in one election.
+#[derive(Clone, Copy)]
+struct Poll<'a> {
+    view: View<'a>,
+    body: BodyId,
+    voters: &'a [PartyId],
+    distance_to_self: f64,
+}
+
+impl<'a> Poll<'a> {
+    fn new(view: View<'a>, body: BodyId, voters: &'a [PartyId], n_candidates: usize) -> Poll<'a> {
+        let distance_to_self = if 2 * n_candidates < view.electors(body).count() { SELF_PREFERENCE } else { SELF_PENALTY };
+        Poll { view, body, voters, distance_to_self }
+    }
+
+    fn dislike(&self, elector: PartyId, candidate: PartyId) -> f64 {
+        if self.view.is_accomplice(elector, candidate) {
+            return -1.0;
+        }
+        let distance = if elector == candidate { self.distance_to_self } else { self.view.distance_between(elector, candidate) };
+        distance + DISTRUST_PENALTY * self.view.distrust_of(candidate)
+    }
+
+    /// Gives each voter's votes to the candidates whom it prefers.
+    fn count_votes(&self, votes_each: u32, candidates: &[Candidate], votes: &mut Vec<u64>) {
+        votes.clear();
+        votes.resize(self.view.n_chairs(self.body), 0);
+        let (lot, weight) = (self.view.tie_breaker(self.body), self.view.elector_weights(self.body));
+        for &voter in self.voters {
+            let mut last = (f64::NEG_INFINITY, 0, 0);
+            for _ in 0..votes_each {
+                let further = candidates.iter().map(|&(seat, party)| (self.dislike(voter, party), lot(voter, party), seat));
+                let Some(next) = favourite(further.filter(|option| *option > last)) else { break };
+                votes[next.2] += weight(voter);
+                last = next;
+            }
+        }
+    }
+}
+
+fn favourite(options: impl Iterator<Item = Preference>) -> Option<Preference> {
+    options.reduce(|best, option| if option < best { option } else { best })
+}
+
+/// The count of an election, with buffers that serve every election of a run.
+#[derive(Default)]
+pub(crate) struct ElectionCount {
+    /// By chair; after a run-off, those that a candidate last had.
+    votes: Vec<u64>,
+    /// Those who were nominated and are not ranked yet.
+    candidates: Vec<Candidate>,
+    /// The winners of the run-offs so far.
+    winners: Vec<Candidate>,
+    /// By chair, whether a candidate is still in a run-off.
+    is_running: Vec<bool>,
+    /// By voter, the chair that its ballot counts for in a run-off.
+    preferred: Vec<Option<usize>>,
+    preferences: Vec<Preference>,
+    stv: stv::Count,
+    ranking: Vec<usize>,
+}
+
+impl ElectionCount {
+    /// Holds today's election of a body. Returns the chairs of all who were nominated: the winners, then the runners-up in order.
+    pub fn hold(&mut self, view: View, body: BodyId) -> &[usize] {
+        self.ranking.clear();
+        self.candidates.clear();
+        let weight = view.elector_weights(body);
+        if view.electors(body).any(|elector| weight(elector) > 0) {
+            self.candidates.extend(view.candidates(body));
+        }
+        let poll = Poll::new(view, body, view.election_voters(), self.candidates.len());
+        if let Some(needed) = view.nomination_weight(body) {
+            poll.count_votes(view.n_open_seats(body), &self.candidates, &mut self.votes);
+            self.candidates.retain(|(seat, _)| self.votes[*seat] >= needed);
+        }
+        match view.election_ballot(body) {
+            Ballot::Single | Ballot::Block => poll.count_votes(view.votes_each(body), &self.candidates, &mut self.votes),
+            Ballot::Ranked => self.rank_by_run_offs(poll),
+            Ballot::Stv => self.rank_by_transfers(poll),
+        }
+        let lot = view.candidate_lots(body);
+        self.candidates.sort_unstable_by_key(|&(seat, party)| (Reverse(self.votes[seat]), lot(party), seat));
+        self.ranking.extend(self.candidates.iter().map(|(seat, _)| *seat));
+        &self.ranking
+    }
+
+    /// Ranks all candidates by the single transferable vote.
+    fn rank_by_transfers(&mut self, poll: Poll) {
+        let (ElectionCount { candidates, preferences, stv, ranking, .. }, Poll { view, body, .. }) = (self, poll);
+        let (lot, weight, candidate_lot) = (view.tie_breaker(body), view.elector_weights(body), view.candidate_lots(body));
+        let n_seats = view.n_open_seats(body) as usize;
+        stv.restart(n_seats, candidates.iter().map(|(_, party)| candidate_lot(*party)));
+        for &voter in poll.voters {
+            preferences.clear();
+            preferences
+                .extend(candidates.iter().zip(0..).map(|(&(_, party), at)| (poll.dislike(voter, party), lot(voter, party), at)));
+            preferences.sort_unstable_by(|a, b| a.0.total_cmp(&b.0).then((a.1, a.2).cmp(&(b.1, b.2))));
+            stv.add_ballots(weight(voter), preferences.iter().take(MAX_PREFERENCES.max(n_seats)).map(|(.., at)| *at));
+        }
+        let may_sit = |at: usize, won: &[usize]| view.has_room(body, candidates[at].1, won.iter().map(|at| candidates[*at].1));
+        while stv.next_stage(&may_sit).is_some() {}
+        ranking.extend(stv.ranking().map(|at| candidates[at].0));
+        candidates.clear();
+    }
+
+    /// Ranks the winner of an instant run-off for each open seat.
+    fn rank_by_run_offs(&mut self, poll: Poll) {
+        self.winners.clear();
+        self.votes.clear();
+        self.votes.resize(poll.view.n_chairs(poll.body), 0);
+        for _ in 0..poll.view.n_open_seats(poll.body) {
+            let Some(winner) = self.run_off(poll) else { break };
+            self.winners.extend(self.candidates.extract_if(.., |(seat, _)| *seat == winner));
+            self.ranking.push(winner);
+        }
+    }
+
+    /// Returns the chair that wins an instant run-off; `None` without a candidate or a vote.
+    fn run_off(&mut self, poll: Poll) -> Option<usize> {
+        let (ElectionCount { candidates, winners, votes, is_running, preferred, .. }, Poll { view, body, .. }) = (self, poll);
+        let (lot, weight) = (view.tie_breaker(body), view.elector_weights(body));
+        is_running.clear();
+        is_running.resize(view.n_chairs(body), false);
+        for &(seat, party) in candidates.iter() {
+            (votes[seat], is_running[seat]) = (0, view.has_room(body, party, winners.iter().map(|(_, winner)| *winner)));
+        }
+        preferred.clear();
+        preferred.resize(poll.voters.len(), None);
+        loop {
+            let running = || candidates.iter().copied().filter(|(seat, _)| is_running[*seat]);
+            for (&voter, choice) in poll.voters.iter().zip(preferred.iter_mut()) {
+                if choice.is_none_or(|seat| !is_running[seat]) {
+                    let (.., seat) =
+                        favourite(running().map(|(seat, party)| (poll.dislike(voter, party), lot(voter, party), seat)))?;
+                    votes[seat] += weight(voter);
+                    *choice = Some(seat);
+                }
+            }
+            let totals = || running().map(|(seat, party)| (votes[seat], lot(party, party), seat));
+            let total: u64 = totals().map(|(votes, ..)| votes).sum();
+            let ((most, _, leader), (.., last)) = totals().max().zip(totals().min()).filter(|_| total > 0)?;
+            if most > total - most {
+                return Some(leader);
+            }
+            is_running[last] = false;
+        }
+    }
+}
+
+/// Returns how many electors want to recall a body: those who distrust somebody in office more than they tolerate, or are
+/// disappointed by what those in office have let pass. Insiders keep insiders in office.
+pub(crate) fn support_recall(view: View, body: BodyId) -> u64 {
+    let distrust = view.office_holders(body).map(|holder| view.distrust_of(holder)).fold(0.0, f64::max);
+    let wants_recall = |elector: &PartyId| {
+        let (approval, exit_threshold) = view.approval_and_exit_threshold(body, *elector);
+        let is_disappointed = approval < RECALL_SHARE_OF_EXIT_THRESHOLD * exit_threshold.min(0.0);
+        let is_loyal = view.has_insider_in_office(*elector, body);
+        !is_loyal && (is_disappointed || distrust > 0.0 && distrust > view.tolerated_distrust(body, *elector))
+    };
+    view.recalling_members(body).filter(wants_recall).count() as u64
+}
+
+/// How many members of a body are so far below what they put up with that they want others to lead.
+pub fn want_recall(view: View, body: BodyId) -> u64 {
+    view.members(body).filter(|party| view.patience(*party) < 0.0).count() as u64
+}

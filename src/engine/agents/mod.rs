@@ -1,0 +1,50 @@
+//! Agent behaviour. Agents read a [`View`] and write [`Intent`]s; all see the same state, in whatever order they act.
+//!
+//! An agent never learns the name of a rule, the truth about a proposal, or another's plan: the view has no such thing.
+//!
+#![doc = include_str!("../description/concepts.md")]
+
+mod ballots_and_objections;
+mod electing;
+mod joint_ballot;
+mod judging;
+mod leaving;
+mod opinion;
+mod proposer;
+mod protesting;
+mod whistleblowing;
+
+pub(crate) use ballots_and_objections::{keep_prospective_supporters, keep_supporters};
+pub(crate) use electing::{ElectionCount, support_recall};
+pub use electing::{elect, want_recall};
+pub use joint_ballot::choose;
+pub use leaving::decide as decide_to_leave;
+pub use opinion::Opinion;
+pub use proposer::{shade, wants_to_submit};
+pub use protesting::decide as decide_to_protest;
+pub use whistleblowing::speak_up;
+
+use crate::world::{Hearing, Intent, Slot, View};
+use folkmoot_base::rules::Asks;
+use folkmoot_base::units::PartyId;
+
+/// What everybody wants to do today: those who have read something act on it, those who are called to judge judge.
+pub fn decide(view: View, mut fresh: &[(PartyId, Slot)], hearings: &[Hearing], intents: &mut Vec<Intent>) {
+    intents.clear();
+    while let Some(&(first, slot)) = fresh.first() {
+        let (group, matter) = (view.group(first), view.matter(slot));
+        let (crowd, members) = (view.crowd(group, matter.source), view.parties_of(group));
+        let n_alike = fresh.iter().take_while(|(party, read)| *read == slot && members.contains(&party.idx())).count();
+        let readers = fresh.split_off(..n_alike).unwrap_or_default();
+        for (party, _) in readers {
+            if let Some(intent) = ballots_and_objections::act(view, *party, &matter, &crowd) {
+                intents.push(intent);
+            }
+        }
+        if matter.asks == Asks::Nothing {
+            let teller = readers.iter().find(|(party, _)| whistleblowing::tells(view, *party, &matter));
+            intents.extend(teller.map(|(party, _)| Intent::Tell(*party, slot)));
+        }
+    }
+    intents.extend((0..).zip(hearings).map(|(number, hearing)| judging::rule(view, number, hearing)));
+}

@@ -1,0 +1,119 @@
+//! A member's opinion of a proposal that it has read, by component.
+//!
+#![doc = include_str!("../description/judgement.md")]
+
+use crate::world::{Crowd, Sight};
+use folkmoot_base::rules::optimistic::Ground;
+
+/// An estimated loss below this looks like self-dealing; a smaller one like a budget that is too large. Units of merit.
+const SELF_DEALING_THRESHOLD: f64 = -1.0;
+
+/// Whether money seems to go astray on purpose.
+///
+/// * `loss`: as it appears, units of merit.
+pub fn is_blatant(loss: f64) -> bool {
+    loss < SELF_DEALING_THRESHOLD
+}
+
+/// A judgement in units of merit, split by what it rests on. The parts add up to `m` of the model:
+/// `v + p + g (h - p) + g sigma e - (alpha / 2)(1 - g) tau^2`.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Opinion {
+    /// What the new course is worth.
+    pub course: f64,
+    /// What its risk costs.
+    pub risk: f64,
+    /// What it brings the party itself.
+    pub own: f64,
+    /// What it seems to achieve.
+    pub merit: f64,
+    /// What seems to go astray.
+    pub loss: f64,
+    /// What it costs to have little money left for everything else.
+    pub strain: f64,
+}
+
+impl Opinion {
+    /// The opinion of a party of this crowd.
+    #[inline]
+    pub fn of(crowd: &Crowd, sight: &Sight) -> Opinion {
+        let evidence = &sight.evidence;
+        Opinion {
+            course: crowd.stake * sight.course_gain,
+            risk: -crowd.rho * sight.risk,
+            own: crowd.own_benefit + sight.say_gain,
+            merit: evidence.merit + (1.0 - evidence.grasp) * sight.trust - evidence.unease,
+            loss: evidence.loss,
+            strain: -sight.strain,
+        }
+    }
+
+    /// The whole judgement.
+    #[inline]
+    pub fn total(&self) -> f64 {
+        self.course + self.risk + self.own + self.merit + self.loss + self.strain
+    }
+
+    /// What the opinion holds against the proposal most; ties go to the first in the order of [`Ground`].
+    #[inline]
+    pub fn worst_ground(&self) -> Ground {
+        let of_money = if is_blatant(self.loss) { Ground::SelfDealing } else { Ground::OverBudget };
+        let others = [
+            (self.loss + self.strain, of_money),
+            (self.risk, Ground::TooRisky),
+            (self.merit, Ground::LowValue),
+            (self.own, Ground::PrivateInterest),
+        ];
+        // Which part is worst cannot be foreseen, so a branch would often be mispredicted.
+        let worse = |worst: (f64, Ground), next: (f64, Ground)| {
+            (if next.0 < worst.0 { next.0 } else { worst.0 }, std::hint::select_unpredictable(next.0 < worst.0, next.1, worst.1))
+        };
+        others.into_iter().fold((self.course, Ground::OffPurpose), worse).1
+    }
+
+    /// The part of the opinion that a ground speaks of.
+    pub fn on(&self, ground: Ground) -> f64 {
+        match ground {
+            Ground::OffPurpose => self.course,
+            Ground::OverBudget => self.loss + self.strain,
+            Ground::SelfDealing => self.loss,
+            Ground::TooRisky => self.risk,
+            Ground::LowValue => self.merit,
+            Ground::PrivateInterest => self.own,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::world::Evidence;
+
+    fn opinion(evidence: Evidence) -> Opinion {
+        let crowd = Crowd { tolerance: 0.0, stake: 1.0, rho: 0.5, own_benefit: 0.25, leads: false, trust: 0.8 };
+        Opinion::of(&crowd, &Sight { course_gain: -0.1, risk: 0.4, trust: 0.8, evidence, strain: 0.0, say_gain: 0.0 })
+    }
+
+    #[test]
+    fn without_context_only_trust_and_unease_speak() {
+        let blind = opinion(Evidence { grasp: 0.0, merit: 0.0, loss: 0.0, unease: 0.15 });
+        assert!((blind.total() - (-0.1 - 0.2 + 0.25 + 0.8 - 0.15)).abs() < 1e-12);
+    }
+
+    #[test]
+    fn the_worst_part_gives_the_ground() {
+        let bare = Opinion { course: -0.1, risk: -0.2, own: 0.0, merit: -0.3, loss: -0.4, strain: 0.0 };
+        for (opinion, ground) in [
+            (bare, Ground::OverBudget),
+            (Opinion { loss: -1.2, ..bare }, Ground::SelfDealing),
+            (Opinion { strain: -1.2, merit: -0.9, ..bare }, Ground::OverBudget),
+            (Opinion { merit: -0.9, ..bare }, Ground::LowValue),
+            (Opinion { risk: -0.9, ..bare }, Ground::TooRisky),
+            (Opinion { course: -0.9, ..bare }, Ground::OffPurpose),
+            (Opinion { own: -0.9, ..bare }, Ground::PrivateInterest),
+        ] {
+            assert_eq!(opinion.worst_ground(), ground);
+            assert!(opinion.on(ground) <= -0.4);
+        }
+    }
+}

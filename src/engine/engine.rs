@@ -1,0 +1,272 @@
+//! The simulation loop. State changes only here, tick by tick.
+//!
+#![doc = include_str!("description/schedule.md")]
+
+use crate::agents;
+use crate::event::Event;
+use crate::scenario::Scenario;
+use crate::world::{Idea, Intent, View, World};
+use folkmoot_base::units::{BodyId, Money, PartyId, SourceId};
+
+/// One replicate of a scenario. The caller owns the loop.
+///
+/// ```
+/// # use folkmoot_engine::{engine::Simulation, scenario::{PRESETS, Scenario}};
+/// let scenario = Scenario::parse("partnership", PRESETS[0].text)?;
+/// let mut sim = Simulation::new(&scenario, 0);
+/// let mut decisions = 0;
+/// while sim.step() {
+///     decisions += sim.events().iter().filter(|event| matches!(event, folkmoot_engine::event::Event::Decided(..))).count();
+/// }
+/// assert!(decisions > 0);
+/// # Ok::<(), folkmoot_engine::scenario::Problems>(())
+/// ```
+pub struct Simulation<'s> {
+    world: World<'s>,
+    intents: Vec<Intent>,
+    election: agents::ElectionCount,
+    preference_buffer: Vec<(f64, usize)>,
+    canvassed: Vec<PartyId>,
+    rallying: Vec<(f64, PartyId)>,
+}
+
+impl<'s> Simulation<'s> {
+    /// Replicate `replicate` of a scenario, before its first tick.
+    pub fn new(scenario: &'s Scenario, replicate: u64) -> Simulation<'s> {
+        let world = World::empty(scenario, replicate);
+        let mut sim = Simulation {
+            world,
+            intents: Vec::new(),
+            election: agents::ElectionCount::default(),
+            preference_buffer: Vec::new(),
+            canvassed: Vec::new(),
+            rallying: Vec::new(),
+        };
+        sim.reset(replicate);
+        sim
+    }
+
+    /// The same without working out who was decisive, which takes a tenth of the time. The events that tell of it are missing, and
+    /// capture by control; all else happens as before.
+    #[must_use]
+    pub fn without_pivots(mut self) -> Simulation<'s> {
+        self.world.disable_pivotality();
+        self
+    }
+
+    /// Starts over with another replicate, keeping the buffers.
+    pub fn reset(&mut self, replicate: u64) {
+        self.world.restart(replicate);
+        self.hold_elections();
+    }
+
+    /// Runs one tick; `false`, and nothing done, once the horizon is reached.
+    ///
+    /// # Panics
+    /// When an invariant is broken: a bug of the engine, never of the scenario. The message says how to run it again.
+    pub fn step(&mut self) -> bool {
+        self.step_in_order(|_| {})
+    }
+
+    /// The same, with the acts of the day worked off in another order. Nothing may depend on it: a test shuffles them.
+    pub fn step_in_order(&mut self, mut order: impl FnMut(&mut [Intent])) -> bool {
+        if self.world.now().0 >= self.world.scenario().horizon.0 {
+            return false;
+        }
+        self.world.begin_tick();
+        self.run_arrival_phase();
+        self.run_decision_phase();
+        order(&mut self.intents);
+        self.run_if(!self.intents.is_empty(), |sim| sim.world.apply_intents(&sim.intents));
+        if self.world.features().rally {
+            self.rally_supporters();
+        }
+        self.world.evaluate_changed_stages();
+        // Members of bodies that have let something pass today may tell others what they saw in it, before it is carried out.
+        self.run_if(self.world.has_passed_proposals(), |sim| sim.collect_and_apply(agents::speak_up));
+        self.run_if(self.world.has_outcomes_to_settle(), |sim| sim.world.execute_accepted());
+        self.world.advance_cell_work();
+        self.run_exit_phase();
+        self.run_if(self.world.features().inactivity, |sim| sim.world.review_activity());
+        self.world.update_deadlocks();
+        self.run_if(!self.world.scenario().changes.is_empty(), |sim| sim.world.review_day());
+        self.run_if(self.world.features().quiet_capture || !self.events().is_empty(), |sim| sim.world.detect_capture());
+        self.assert_invariants();
+        self.world.end_tick();
+        true
+    }
+
+    /// The world after the last tick.
+    pub fn world(&self) -> &World<'s> {
+        &self.world
+    }
+
+    /// What happened in the last tick, in order.
+    pub fn events(&self) -> &[Event] {
+        self.world.events()
+    }
+
+    /// Skips a step that has nothing to do. With debug assertions it runs all the same, and must not change the events, readers,
+    /// free money or seats; the golden hashes, which hold with and without them, cover the rest.
+    #[inline(always)]
+    fn run_if(&mut self, is_needed: bool, step: impl FnOnce(&mut Self)) {
+        let effects = |sim: &Self| {
+            (sim.events().len(), sim.world.finished_reads().len(), sim.world.treasury().free(), sim.world.seats().version())
+        };
+        if is_needed {
+            step(self);
+        } else if cfg!(debug_assertions) {
+            let before = effects(self);
+            step(self);
+            assert_eq!(effects(self), before, "a step that is skipped has no effect");
+        }
+    }
+
+    fn run_arrival_phase(&mut self) {
+        let features = self.world.features();
+        self.world.evolve();
+        self.world.lift_expired_bars();
+        self.run_if(features.elections, |sim| {
+            sim.world.vacate_absentees_seats();
+            sim.hold_recall_votes();
+            sim.hold_elections();
+            sim.world.bring_confirmation_motions();
+        });
+        self.run_if(features.recurring_money || self.world.may_receive_pledges(), |sim| {
+            sim.world.pay_in_due_tranches();
+            sim.world.receive_due_income();
+            sim.world.collect_dues();
+            sim.world.refill_budgets();
+            sim.world.top_up_wallets();
+        });
+        self.world.update_funder_influence();
+        self.world.decay_reputation();
+        self.world.step_protest();
+        self.world.advance_random_walks();
+        self.run_accountability_phase();
+        self.world.admit_waiting();
+        self.world.run_adversary_turn();
+        self.world.update_deadlocks();
+        self.run_if(self.world.has_due_ideas(), Self::bring_new_ideas);
+        self.world.reweigh_open_proposals();
+        self.world.advance_stage_clocks();
+    }
+
+    fn bring_new_ideas(&mut self) {
+        for source in (0..self.world.scenario().sources.len()).map(SourceId::at) {
+            while let Some(idea) = self.world.next_idea(source) {
+                self.consider_submitting(idea);
+            }
+        }
+    }
+
+    /// Thefts are looked for and discovered, and cases opened, before any instalment is paid.
+    fn run_accountability_phase(&mut self) {
+        self.world.hold_due_audit();
+        self.world.check_due_instalments();
+        self.world.discover_due_thefts();
+        self.world.update_cases();
+        self.world.bring_removal_motions();
+        self.world.release_due_instalments();
+    }
+
+    /// Elections whose day it is, one body after the other.
+    fn hold_elections(&mut self) {
+        while let Some(body) = self.world.begin_due_election() {
+            let ranking = self.election.hold(View::new(&self.world), body);
+            self.world.seat_winners(body, ranking);
+        }
+    }
+
+    /// Those who elect a body are asked whether they want another, where they may.
+    fn hold_recall_votes(&mut self) {
+        for place in 0..self.world.scenario().bodies.len() {
+            if let Some((body, elected)) = self.world.due_recall_vote(place) {
+                let n_in_favour = agents::support_recall(View::new(&self.world), body);
+                self.world.resolve_recall_vote(body, elected, n_in_favour);
+            }
+        }
+    }
+
+    /// Members who can call a special meeting are asked about the proposals that wait for one.
+    fn call_special_meetings(&mut self) {
+        for body in (0..self.world.scenario().bodies.len()).map(BodyId::at) {
+            while let Some(slot) = self.world.begin_canvass(body, &mut self.canvassed) {
+                agents::keep_supporters(View::new(&self.world), slot, &mut self.canvassed);
+                self.world.end_canvass(body, slot, &self.canvassed);
+            }
+        }
+    }
+
+    /// Supporters turn out for the votes that would end tonight short of their quorum.
+    #[inline(never)]
+    fn rally_supporters(&mut self) {
+        for position in 0.. {
+            let Some(slot) = self.world.open_proposal_at(position) else { return };
+            self.world.list_rally_candidates(slot, &mut self.rallying);
+            agents::keep_prospective_supporters(View::new(&self.world), slot, &mut self.rallying);
+            self.world.rally(slot, &self.rallying);
+        }
+    }
+
+    fn consider_submitting(&mut self, idea: Idea) {
+        let view = View::new(&self.world);
+        let idea = agents::shade(view, idea);
+        let source = &self.world.rules().sources[idea.source.idx()];
+        let may = self.world.accepts_submissions() && self.world.has_token_backing(source.kind, false);
+        if may && (!source.selective || agents::wants_to_submit(view, &idea)) {
+            self.world.submit_proposal(&idea, Money(0), false);
+        } else {
+            self.world.withhold_idea(&idea);
+        }
+    }
+
+    fn run_decision_phase(&mut self) {
+        let features = self.world.features();
+        self.world.read_from_desks();
+        self.run_if(features.independent_readers, |sim| sim.world.read_independently());
+        self.run_if(features.given_turnout, |sim| sim.world.process_due_turnout());
+        self.world.prompt_ballot_review();
+        self.run_if(features.special_meetings, Self::call_special_meetings);
+        self.run_if(self.world.may_hold_meeting(), |sim| sim.world.hold_meetings());
+        self.world.start_due_hearings();
+        let (view, reads, hearings) = (View::new(&self.world), self.world.finished_reads(), self.world.hearings());
+        self.intents.clear();
+        if !reads.is_empty() || !hearings.is_empty() {
+            agents::decide(view, reads, hearings, &mut self.intents);
+        }
+        if !view.slate().is_empty() {
+            agents::choose(view, &mut self.preference_buffer, &mut self.intents);
+        }
+    }
+
+    /// Asks everybody about one thing, and carries out what they want.
+    fn collect_and_apply(&mut self, about: fn(View, &mut Vec<Intent>)) {
+        self.intents.clear();
+        about(View::new(&self.world), &mut self.intents);
+        self.world.apply_intents(&self.intents);
+    }
+
+    fn run_exit_phase(&mut self) {
+        self.world.decay_exit_contagion();
+        if self.world.should_consider_protest() {
+            self.collect_and_apply(agents::decide_to_protest);
+        }
+        self.world.give_planned_notices();
+        if self.world.should_consider_exits() {
+            self.collect_and_apply(agents::decide_to_leave);
+            self.world.open_fork();
+        }
+        self.world.process_due_exits();
+    }
+
+    fn assert_invariants(&self) {
+        // Counts do not change on a day without events, and any other breach lasts until the next check.
+        let is_quiet = self.events().is_empty() && self.world.now().0 + 1 < self.world.scenario().horizon.0;
+        if let Err(breach) = if is_quiet && !cfg!(debug_assertions) { self.world.check_money() } else { self.world.check() } {
+            let Scenario { name, seed, .. } = self.world.scenario();
+            let (replicate, tick) = (self.world.replicate(), self.world.now().0);
+            panic!("{breach}: scenario `{name}`, seed {seed}, replicate {replicate}, tick {tick}");
+        }
+    }
+}

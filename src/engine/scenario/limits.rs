@@ -1,0 +1,172 @@
+//! Spending limits: their periods, and the proposals that they apply to. A run reads the same table as the file has.
+
+use super::calendar::{Calendar, DayOfYear, PerCalendar};
+use super::{Pays, Scenario, Source, SpendingControl};
+use folkmoot_base::rules::route::{self, Step};
+use folkmoot_base::rules::{Asks, Ending, Stage};
+use folkmoot_base::units::{BodyId, CellId, Money, Tick};
+use folkmoot_base::written::Length;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+/// A spending limit: a largest proposal, totals per period, or both. The whole cost of a proposal counts on the day on which it is
+/// committed, whenever its instalments are paid.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Limit {
+    /// Largest cost of one proposal, in currency units, above 0; exactly this much is allowed. Absent: any cost.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub request: Option<Money>,
+    /// Largest total that is committed in one period, in currency units, above 0; needs `every`, `per` or `within`. What a period
+    /// leaves unused is not carried over. Absent: any total.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub amount: Option<Money>,
+    /// Length of a period, above 0; the first begins at the start. Absent: the period is given by `per` or `within`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub every: Option<Length>,
+    /// A period of the calendar, in place of `every`; see `starts_on`. A run that starts within a period has the whole total for
+    /// the rest of it. Absent: the period is given by `every` or `within`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub per: Option<PerCalendar>,
+    /// First day of the financial year, such as `"April"` or `"6 April"`, from which the periods of `per` are counted. Absent:
+    /// 1 January.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<String>")]
+    pub year_starts: Option<DayOfYear>,
+    /// A rolling period, in place of `every`, above 0: the totals hold for any time of this length. Absent: the period is given
+    /// by `every` or `per`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub within: Option<Length>,
+    /// Largest total that is committed to the proposals of any one member in one period, in currency units, above 0; needs
+    /// `every`, `per` or `within`. Absent: only `amount` limits a member.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub per_member: Option<Money>,
+}
+
+/// The time over which a limit adds up commitments.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[doc(hidden)]
+pub enum Period {
+    Fixed(Length),
+    /// With the first day of the year.
+    Calendar(PerCalendar, DayOfYear),
+    Rolling(Length),
+}
+
+impl Limit {
+    /// Returns `None` for a limit on single proposals only.
+    #[doc(hidden)]
+    pub fn period(self) -> Option<Period> {
+        let calendar = || self.per.map(|per| Period::Calendar(per, self.year_starts.unwrap_or_default()));
+        self.every.map(Period::Fixed).or(self.within.map(Period::Rolling)).or_else(calendar)
+    }
+
+    /// Returns the length of a period in days, the mean if it follows the calendar.
+    #[doc(hidden)]
+    pub fn period_days(self) -> Option<f64> {
+        self.period().map(|period| match period {
+            Period::Fixed(length) | Period::Rolling(length) => length.in_days(),
+            Period::Calendar(per, _) => per.mean_days(),
+        })
+    }
+
+    /// Returns the most that one proposal may cost while nothing else has been committed.
+    #[doc(hidden)]
+    pub fn largest_cost(self) -> Option<Money> {
+        [self.request, self.amount, self.per_member].into_iter().flatten().min()
+    }
+}
+
+/// The bodies whose limits apply to a proposal. Only a later vote or consent in its favour lifts the limit of a body.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[doc(hidden)]
+pub struct Approvers {
+    /// The last body that voted for it or consented to it, or else the first that did not object.
+    pub approved: Option<BodyId>,
+    /// The last body since then that it has got past without approval, as by a missed quorum.
+    passed_over: Option<BodyId>,
+}
+
+impl Approvers {
+    /// Returns the approvers once a stage has ended.
+    pub fn after(self, stage: &Stage, own: BodyId, ending: Ending) -> Approvers {
+        let body = stage.decider.body(own);
+        match (stage.mechanism.asks(), ending) {
+            (Asks::Nothing, _) => self,
+            (Asks::Objection, _) if self.approved.is_some() => self,
+            (Asks::Objection, Ending::Pass) => Approvers { approved: body, ..self },
+            (_, Ending::Pass) => Approvers { approved: body, passed_over: None },
+            _ => Approvers { passed_over: body.or(self.passed_over), ..self },
+        }
+    }
+
+    pub fn includes(self, body: BodyId) -> bool {
+        self.approved == Some(body) || self.passed_over == Some(body)
+    }
+}
+
+impl Scenario {
+    /// Returns the controls that a proposal of this source counts towards, whether or not they have a limit today.
+    pub(crate) fn controls_on(&self, source: &Source, by: Approvers) -> impl Iterator<Item = SpendingControl> + use<> {
+        let buyer = || self.cells.iter().position(|cell| cell.body == source.body).map(CellId::at);
+        let cell = if source.pays == Pays::AtOnce { buyer() } else { source.cell() };
+        let controls = [
+            Some(SpendingControl::Kind(source.kind)),
+            cell.map(SpendingControl::Cell),
+            by.approved.map(SpendingControl::Body),
+            by.passed_over.filter(|body| by.approved != Some(*body)).map(SpendingControl::Body),
+        ];
+        (if source.pays == Pays::Nothing { [None; 4] } else { controls }).into_iter().flatten()
+    }
+
+    /// Returns the limits on a proposal of this source.
+    #[doc(hidden)]
+    pub fn limits_on(&self, source: &Source, by: Approvers) -> impl Iterator<Item = (SpendingControl, Limit)> + use<'_> {
+        self.controls_on(source, by).filter_map(|control| Some((control, *self.limit_of(control)?)))
+    }
+
+    /// Returns the limit of a kind, a cell or a body.
+    #[doc(hidden)]
+    pub fn limit_of(&self, control: SpendingControl) -> Option<&Limit> {
+        match control {
+            SpendingControl::Kind(kind) => self.kinds[kind.idx()].limit.as_ref(),
+            SpendingControl::Cell(cell) => self.cells[cell.idx()].limit.as_ref(),
+            SpendingControl::Body(body) => self.bodies[body.idx()].limit.as_ref(),
+            SpendingControl::Wallet(_) | SpendingControl::Reserve => None,
+        }
+    }
+
+    /// Returns the limits of all kinds, cells and bodies.
+    #[doc(hidden)]
+    pub fn limits(&self) -> impl Iterator<Item = &Limit> {
+        let of_kinds = self.kinds.iter().map(|kind| &kind.limit);
+        of_kinds.chain(self.cells.iter().map(|cell| &cell.limit)).chain(self.bodies.iter().map(|body| &body.limit)).flatten()
+    }
+
+    /// Returns the body whose limit applies to a proposal of this source and cost that passes every stage.
+    pub fn approver(&self, source: &Source, cost: Money) -> Option<BodyId> {
+        self.approvers_if_passed(source, cost).approved
+    }
+
+    /// Returns the approvers of a proposal of this source and cost that passes every stage.
+    pub(crate) fn approvers_if_passed(&self, source: &Source, cost: Money) -> Approvers {
+        let route = &self.kinds[source.kind.idx()].route;
+        let (mut step, mut approvers) = (route::begin(route, cost), Approvers::default());
+        while let Step::Enter(stage) | Step::Escalate(stage) = step {
+            approvers = approvers.after(&route[stage.idx()], source.own_body, Ending::Pass);
+            step = route::advance(route, stage, Ending::Pass, cost, u8::MAX);
+        }
+        approvers
+    }
+
+    /// Returns the first tick of the period that includes `now`, or that ends with it if the period is rolling.
+    pub(crate) fn period_start(&self, period: Period, now: Tick) -> Tick {
+        Tick(match period {
+            Period::Fixed(every) => now.0 - now.0 % every.ticks(self.clock).0.max(1),
+            Period::Calendar(per, year_starts) => {
+                Calendar { first_day: self.starts_on.0, tick_ms: self.clock.tick_ms }.period_start(per, year_starts, now.0)
+            }
+            Period::Rolling(within) => (now.0 + 1).saturating_sub(within.ticks(self.clock).0.max(1)),
+        })
+    }
+}

@@ -1,0 +1,62 @@
+//! How members join and leave a group, and what they contribute besides money.
+
+use folkmoot_base::rules::exit::{Exit, Notice};
+use folkmoot_base::units::{CellId, Ticks};
+use folkmoot_base::written::{Length, Rate};
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+/// How the members of a group come and go. By default they are all there from the start, and nobody joins.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Membership {
+    /// Whether the group is absent until a change brings it.
+    pub later: bool,
+    /// Rate at which newcomers join once the group is there.
+    pub joins: Option<Rate>,
+    /// Rate at which each member leaves for reasons of its own.
+    pub turnover: Option<Rate>,
+    /// Time after which a member who has left is replaced.
+    pub replaced_after: Option<Length>,
+    /// Rows kept for newcomers, beyond the group's `count`. A row is never used twice.
+    pub spare_rows: u32,
+}
+
+impl super::Group {
+    /// Returns whether any of its members can have pledged money.
+    #[doc(hidden)]
+    pub fn is_funder(&self) -> bool {
+        self.pledge.moments().0 > 0.0 || self.members.iter().any(|member| member.pledge.is_some_and(|pledge| pledge > 0.0))
+    }
+}
+
+impl super::Scenario {
+    /// Returns whether the right of exit differs from that of a file without `[exit]`.
+    #[doc(hidden)]
+    pub fn has_exit_terms(&self) -> bool {
+        self.organisation.exit != default_exit(self.clock.tick_ms)
+    }
+}
+
+/// Whoever resigns gives as much notice as anybody does unless the file says otherwise, in whole ticks.
+pub(super) fn default_exit(tick_ms: u64) -> Exit {
+    let ticks = Notice::<Length>::default().length.0.div_ceil(tick_ms.max(1));
+    Exit::resigning(Ticks(u32::try_from(ticks).unwrap_or(u32::MAX)))
+}
+
+impl Membership {
+    /// Returns whether anybody can join, or leave other than by choice or sanction.
+    pub fn is_dynamic(&self) -> bool {
+        self.later || self.joins.is_some() || self.turnover.is_some() || self.replaced_after.is_some() || self.spare_rows > 0
+    }
+}
+
+/// Labour that a member lends to a cell.
+#[derive(Clone, Copy, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+#[schemars(rename = "LendingFile")]
+pub struct Lending<C = CellId> {
+    /// The cell, which gets the labour while it is open.
+    pub cell: C,
+    /// Person-days that each member lends: `"4 per month"`, or a number per day.
+    pub days: Rate,
+}

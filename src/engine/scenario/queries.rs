@@ -1,0 +1,160 @@
+//! Queries derived from a resolved scenario.
+
+use super::{BenefitsFrom, Body, BodyKind, Scenario};
+use folkmoot_base::math;
+use folkmoot_base::rules::route::Decider;
+use folkmoot_base::rules::weight::{Basis, Curve, Measure};
+use folkmoot_base::rules::{Asks, Mechanism, Stage};
+use folkmoot_base::units::{BodyId, GroupId, Money, PartyId, SourceId, StageId, Weight};
+
+/// Whether members act on any day until a clock has run out: there [`super::Group::turnout`] says how many do, where it is given.
+pub fn has_deadline(stage: &Stage) -> bool {
+    !stage.at_meeting && stage.mechanism.asks() != Asks::Nothing && stage.mechanism.clock().is_some()
+}
+
+impl Scenario {
+    /// What people call a group, body, kind or stage of this name.
+    pub fn called(&self, name: &str) -> String {
+        self.names.get(name).cloned().unwrap_or_else(|| name.replace('_', " "))
+    }
+
+    /// What people call a group; the members of a cell are its team.
+    pub fn people(&self, group: usize) -> String {
+        let name = &self.groups[group].name;
+        let is_team = !self.names.contains_key(name) && self.cells.iter().any(|cell| cell.group.idx() == group);
+        if is_team { format!("{} team", self.called(name)) } else { self.called(name) }
+    }
+
+    /// Returns what people call those among whom the insiders are found, and how many they are; `None` where nobody attacks.
+    #[doc(hidden)]
+    pub fn insider_pool(&self) -> Option<(String, u32)> {
+        let adversary = self.organisation.adversary.as_ref()?;
+        let (group, seats) = adversary.insiders;
+        Some(match adversary.office.map(|office| &self.bodies[office.body.idx()]) {
+            Some(body) => (self.called(&body.name), body.seats(&self.groups).max(seats)),
+            None => (self.people(group.idx()), self.groups[group.idx()].count),
+        })
+    }
+
+    /// Returns whether the question is about a rule, and an attack that is no part of that rule colours the answer.
+    #[doc(hidden)]
+    pub fn studies_rule_under_attack(&self) -> bool {
+        let is_of_attack = |path: &String| matches!(path.split('.').next(), Some("adversary" | "captured"));
+        self.organisation.adversary.is_some() && !self.without.is_empty() && !self.without.iter().any(is_of_attack)
+    }
+
+    /// The group that a party belongs to.
+    pub fn group_of(&self, party: PartyId) -> usize {
+        self.groups.partition_point(|group| group.first <= party) - 1
+    }
+
+    /// Returns whether a group sits in a top-level cell.
+    pub(crate) fn leads(&self, group: GroupId) -> bool {
+        self.bodies.iter().any(|body| body.kind == BodyKind::TopLevelCell && body.groups.contains(&group))
+    }
+
+    /// Returns whether members of a group may have to share their attention among proposals. They never do if each proposal gets
+    /// all of it, or if a given turnout says who takes part in every stage that could reach them. It mirrors the calls
+    /// of `World::assign_to_readers`.
+    pub(crate) fn shares_attention(&self, id: GroupId) -> bool {
+        let is_member = |body: BodyId| self.bodies[body.idx()].groups_in_any_version.contains(&id);
+        let is_read = |stage: &Stage| match stage.decider {
+            _ if stage.mechanism.asks() == Asks::Nothing => true,
+            Decider::Nobody => true,
+            Decider::Body(body) if !is_member(body) => false,
+            Decider::OwnCell if !self.sources.iter().any(|source| is_member(source.own_body)) => false,
+            Decider::Body(_) | Decider::OwnCell => !stage.at_meeting && !has_deadline(stage),
+        };
+        let (group, mut stages) = (&self.groups[id.idx()], self.kinds.iter().flat_map(|kind| &kind.route));
+        !group.alone && (group.turnout.is_none() || self.evolves() || stages.any(is_read))
+    }
+
+    /// Returns what members of a group gain from any proposal of a source, beyond the purpose, in units of merit.
+    #[inline]
+    pub(crate) fn private_benefit(&self, id: GroupId, source: SourceId) -> f64 {
+        let (group, source) = (&self.groups[id.idx()], &self.sources[source.idx()]);
+        let gains = || {
+            group.benefits_from == BenefitsFrom::Everything
+                || [source.body, source.own_body].iter().any(|body| self.bodies[body.idx()].groups.contains(&id))
+        };
+        if group.own_benefit != 0.0 && !source.is_motion && gains() { group.own_benefit } else { 0.0 }
+    }
+
+    /// Returns whether a whole group is recused, by name or as beneficiaries, from a stage of a source's proposals.
+    pub fn is_group_recused(&self, stage: &Stage, group: GroupId, source: SourceId) -> bool {
+        stage.recused_groups.contains(&group) || stage.recuses_beneficiaries && self.private_benefit(group, source) > 0.0
+    }
+
+    /// Returns whether a stage is decided by those who have a seat in its body on the day. Otherwise it has a record date: those
+    /// decide who had a seat when it opened.
+    #[doc(hidden)]
+    pub fn follows_seats(&self, stage: &Stage, body: BodyId) -> bool {
+        let (body, rule) = (&self.bodies[body.idx()], &stage.mechanism);
+        if rule.asks() == Asks::Nothing || matches!(rule, Mechanism::Dispute(_) | Mechanism::Jury(_)) {
+            return false;
+        }
+        let is_sitting =
+            stage.at_meeting || matches!(rule, Mechanism::Council(_) | Mechanism::Consent(_) | Mechanism::Executive(_));
+        let is_token_vote = rule.weighting().basis.reads(Measure::Tokens);
+        body.elected.is_some() || !is_token_vote && (is_sitting || !body.eligibility.among.is_empty())
+    }
+
+    /// Returns the body whose appointments a stream of motions confirms.
+    #[doc(hidden)]
+    pub fn body_confirmed_by(&self, source: SourceId) -> Option<&Body> {
+        self.bodies.iter().find(|body| body.confirmation == Some(source))
+    }
+
+    /// Seats of the panel that is drawn for a proposal in a stage, after so many appeals; `None` where all members of its body sit.
+    pub fn panel(&self, stage: &Stage, appeals: u8) -> Option<u32> {
+        let of_body = match stage.decider {
+            Decider::Body(body) => self.bodies[body.idx()].drawn,
+            Decider::OwnCell | Decider::Nobody => None,
+        };
+        stage.mechanism.draws(appeals).or(of_body)
+    }
+
+    /// The source that asks for most money; `None` without any.
+    pub fn dearest_source(&self) -> Option<SourceId> {
+        let money = |at: usize| self.sources[at].per_day * self.sources[at].cost.moments().0;
+        let proposals = (0..self.sources.len()).filter(|at| !self.sources[*at].is_motion);
+        let dearest = proposals.reduce(|best, at| if money(at) > money(best) { at } else { best });
+        dearest.and_then(|at| u16::try_from(at).ok()).map(SourceId)
+    }
+
+    /// The last stage with a body in the route that the most money is asked on, those left out that only an escalation opens; `None`
+    /// without any.
+    pub fn last_word(&self) -> Option<(SourceId, StageId)> {
+        let source = self.dearest_source()?;
+        let route = &self.kinds[self.sources[source.idx()].kind.idx()].route;
+        let stage = route.iter().rposition(|stage| stage.decider != Decider::Nobody && !stage.guard.only_escalated)?;
+        Some((source, StageId(u8::try_from(stage).ok()?)))
+    }
+
+    /// Whether each team has the last word on its own money, where there are several.
+    pub fn teams_decide(&self) -> bool {
+        let decider =
+            |(source, stage): (SourceId, StageId)| self.kinds[self.sources[source.idx()].kind.idx()].route[stage.idx()].decider;
+        self.cells.len() > 1 && self.last_word().map(decider) == Some(Decider::OwnCell)
+    }
+
+    /// Whether the votes of a stage are shared out among groups first.
+    pub fn is_federated(&self, stage: &Stage) -> bool {
+        matches!(stage.decider, Decider::Body(body) if self.bodies[body.idx()].federation.is_some())
+    }
+
+    /// Units of weight in one vote of a stage: a million, unless what it weighs is counted otherwise.
+    pub fn per_vote(&self, stage: &Stage) -> f64 {
+        let (weighting, one) = (stage.mechanism.weighting(), Weight::ONE.0 as f64);
+        let federated = self.is_federated(stage);
+        let linear = match weighting.basis {
+            Basis::Tokens if !federated => self.per_token,
+            Basis::Contribution if !federated => (self.per_hundredth * Money::MAJOR) as f64,
+            _ => one,
+        };
+        match weighting.curve {
+            Curve::Linear => linear,
+            Curve::SquareRoot => math::sqrt(linear * one),
+        }
+    }
+}

@@ -1,0 +1,181 @@
+//! Assigns proposals to readers and processes their reading.
+//!
+//! The attention needed for a proposal is drawn for a whole group when its first member is to read it; each reader's error of
+//! judgement has its own random number, wherever and whenever it reads. A stage puts unread proposals in the `ReadingQueue` of
+//! readers who share their attention, and in the `ReadSchedule` of the others: see `independent_readers`.
+//!
+#![doc = include_str!("../../description/attention.md")]
+
+use crate::event::Event;
+use crate::scenario::Scenario;
+use crate::world::attention::read_schedule::{ReaderBatchBuffers, reader_batches};
+use crate::world::attention::readers::{Flags, caches_error_draws};
+use crate::world::attention::reading_queue::ReadingAssignment;
+use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
+use crate::world::{Parties, Proposals, World};
+use folkmoot_base::dice::{Dice, Purpose};
+use folkmoot_base::math;
+use folkmoot_base::units::{GroupId, PartyId, Tick};
+use std::ops::Range;
+
+/// What follows from having read a proposal, and from nothing else.
+pub(in crate::world) struct JudgementContext<'w> {
+    /// The scenario.
+    pub scenario: &'w Scenario,
+    /// The run's dice.
+    pub dice: &'w Dice,
+    /// Who reads.
+    pub parties: &'w Parties,
+    /// What is read.
+    pub proposals: &'w Proposals,
+}
+
+impl JudgementContext<'_> {
+    /// Draws for a group what its members need, if that has not been done for this proposal, and for some groups the numbers that errors
+    /// follow from: see [`caches_error_draws`]. Whoever has read it already needs nothing.
+    fn draw_for_group(&self, state: &mut ProposalState, group: usize, bench: &mut ReaderBatchBuffers) {
+        let ProposalState { readers, proposal, .. } = state;
+        if std::mem::replace(&mut readers.drawn[group], true) {
+            return;
+        }
+        let (lineage, group) = (self.proposals.lineage[proposal.idx()].0, &self.scenario.groups[group]);
+        let mut stream = self.dice.stream(Purpose::Reading, lineage, group.key, 0);
+        for some in reader_batches(group.parties()) {
+            let (marks, numbers) = (&mut readers.marks[some.clone()], &mut readers.number[some]);
+            if marks.iter().fold(false, |any, marks| any | marks.any(Flags::READ)) {
+                let drawn = &mut bench.numbers[..marks.len()];
+                stream.fill(drawn);
+                let unread = numbers.iter_mut().zip(drawn).zip(&*marks).filter(|(_, marks)| !marks.any(Flags::READ));
+                unread.for_each(|((number, drawn), _)| *number = *drawn);
+            } else {
+                stream.fill(numbers);
+            }
+            marks.iter_mut().for_each(|marks| marks.set_if(Flags::LATENT, !marks.any(Flags::READ)));
+        }
+        if caches_error_draws(group) {
+            self.dice.fill(Purpose::Judgement, lineage, group.key, &mut readers.luck[group.parties()]);
+            readers.marks[group.parties()].iter_mut().for_each(|marks| marks.set(Flags::MAY_ERR));
+        }
+    }
+
+    /// The uniform number that a reader's error of judgement follows from; anything for those who judge without error. One error
+    /// per lineage and reader, the same in window, vote, appeal and resubmission: retrying buys no new dice.
+    fn judgement_error_draw(&self, state: &mut ProposalState, party: PartyId) -> f64 {
+        let p = party.idx();
+        if state.readers.has(party, Flags::MAY_ERR) {
+            return state.readers.luck[p];
+        }
+        if self.parties.judging[p].blur <= 0.0 {
+            return 0.5;
+        }
+        let (lineage, id) = (self.proposals.lineage[state.proposal.idx()].0, self.parties.group[p]);
+        let group = &self.scenario.groups[id.idx()];
+        let stream = match &mut state.readers.last_error_stream {
+            Some((last, stream)) if *last == id => stream,
+            other => &mut other.insert((id, self.dice.stream(Purpose::Judgement, lineage, group.key, 0))).1,
+        };
+        stream.seek(group.place_of(party).into());
+        stream.uniform()
+    }
+
+    /// A party has read the proposal; `false` if it had before.
+    pub fn read(&self, state: &mut ProposalState, party: PartyId) -> bool {
+        let is_new = !state.readers.has(party, Flags::READ);
+        if is_new {
+            let error = math::normal_quantile(self.judgement_error_draw(state, party));
+            state.readers.note_read(party, error);
+        }
+        is_new
+    }
+}
+
+impl World<'_> {
+    /// Lays a proposal before the members of a run who may act: whoever has read it acts today, the others find it on their desk.
+    pub(in crate::world) fn assign_to_readers(&mut self, slot: Slot, group: usize, range: Range<usize>) {
+        let World { states, reading_queue, rng: dice, proposals, parties, finished_reads, .. } = self;
+        let state = &mut states[slot.idx()];
+        let marks = &state.readers.marks[range.clone()];
+        // Two walks without a branch, so that many are looked at once, and another only where it finds somebody.
+        let have = |these, those| marks.iter().fold(false, |any, marks| any | marks.only(these, those));
+        if have(Flags::MAY_ACT | Flags::READ, Flags::NONE) {
+            let ready = range.clone().zip(marks).filter(|(_, marks)| marks.only(Flags::MAY_ACT | Flags::READ, Flags::NONE));
+            finished_reads.extend(ready.map(|(p, _)| (PartyId::at(p), slot)));
+        }
+        if !have(Flags::MAY_ACT, Flags::READ) {
+            return;
+        }
+        let minds = JudgementContext { scenario: self.scenario, dice, parties, proposals };
+        minds.draw_for_group(state, group, &mut reading_queue.independent_schedule.bench);
+        let need = proposals.need[state.proposal.idx()];
+        if self.scenario.groups[group].alone {
+            self.schedule_reading(slot, group, range);
+        } else {
+            debug_assert!(self.root.shares_attention(GroupId::at(group)), "whoever is asked to read has a desk");
+            let paper = ReadingAssignment { slot, proposal: state.proposal, salience: state.salience };
+            for p in range {
+                if state.readers.marks[p].any(Flags::MAY_ACT) && !state.readers.marks[p].any(Flags::READ) {
+                    state.readers.work_out(p, need);
+                    state.readers.put_on(reading_queue, PartyId::at(p), paper);
+                }
+            }
+        }
+    }
+
+    /// Nobody reads for this stage any more from `morning` on, nor acts in it.
+    pub(in crate::world) fn stop_reading(&mut self, slot: Slot, morning: Tick) {
+        let World { seats, states, reading_queue, .. } = self;
+        let state = &mut states[slot.idx()];
+        let Some(body) = state.audience else { return };
+        state.stage_state.stopped = morning;
+        for run in seats.runs(body) {
+            let range = run.parties();
+            if range.clone().next().is_some_and(|p| reading_queue.has_desk(PartyId::at(p))) {
+                range.clone().for_each(|p| state.readers.take_off(reading_queue, PartyId::at(p), slot));
+            }
+            state.readers.marks[range].iter_mut().for_each(|marks| marks.clear(Flags::MAY_ACT));
+        }
+    }
+
+    /// An objection, or what somebody tells of it, makes a proposal conspicuous to those who have not read it.
+    pub(in crate::world) fn raise_salience(&mut self, slot: Slot) {
+        let scenario = self.scenario;
+        let state = &self.states[slot.idx()];
+        let Some(body) = state.audience else { return };
+        if state.salience > 1.0 || scenario.value.alarm.0 <= 1.0 {
+            return;
+        }
+        let paper = ReadingAssignment { slot, proposal: state.proposal, salience: scenario.value.alarm.0 };
+        for at in 0..self.seats.runs(body).len() {
+            let run = &self.seats.runs(body)[at];
+            let (group, range) = (run.group, run.parties());
+            if scenario.groups[group].alone {
+                self.speed_up_reading(slot, group, range);
+                continue;
+            }
+            let World { states, reading_queue, .. } = self;
+            let readers = &mut states[slot.idx()].readers;
+            for party in range.map(PartyId::at) {
+                if readers.has(party, Flags::QUEUED) {
+                    readers.take_off(reading_queue, party, slot);
+                    readers.put_on(reading_queue, party, paper);
+                }
+            }
+        }
+        self.states[slot.idx()].salience = paper.salience;
+    }
+
+    /// Reading of the day by those who share their attention, outside meetings.
+    pub(crate) fn read_from_desks(&mut self) {
+        let World { reading_queue, states, finished_reads, events, rng: dice, parties, proposals, .. } = self;
+        let minds = JudgementContext { scenario: self.scenario, dice, parties, proposals };
+        reading_queue.read_for_one_tick(|party, slot| {
+            let state = &mut states[slot.idx()];
+            state.readers.marks[party.idx()].clear(Flags::QUEUED);
+            minds.read(state, party);
+            events.push(Event::Read(party, state.proposal));
+            if state.readers.has(party, Flags::MAY_ACT) {
+                finished_reads.push((party, slot));
+            }
+        });
+    }
+}

@@ -1,0 +1,331 @@
+//! Generates streams of ideas and submits some as proposals.
+//!
+#![doc = include_str!("../../description/proposals.md")]
+
+use crate::event::Event;
+use crate::scenario::{Dates, MOST_MONEY, Scenario, Source};
+use crate::world::World;
+use crate::world::attention::reading::JudgementContext;
+use crate::world::attention::scrutiny::Scrutiny;
+use crate::world::decisions::{motions::Motion, motions::Stance, slot::Slot};
+use crate::world::members::seat_run::SeatRun;
+use folkmoot_base::dice::{Dice, Key, Lineage, Purpose, Stream, axes};
+use folkmoot_base::math;
+use folkmoot_base::units::{GroupId, MAX_AXES, Money, PartyId, Point, ProposalId, SourceId, Tick};
+
+/// How far a stream of ideas has come.
+#[derive(Clone, Debug)]
+pub(in crate::world) struct Arrivals {
+    rngs: IdeaRandomStreams,
+    /// The next idea's number in its source.
+    next_id: u32,
+    /// When it comes, in ticks from the start.
+    next_time: f64,
+    /// Ideas expected until the next one comes, while the rate is 0; `None` if it has never been above 0.
+    paused_gap: Option<f64>,
+    n_encountered: (u32, u32),
+}
+
+impl Arrivals {
+    /// How many of the source's proposals were stopped, and how many were accepted, with money for them or not.
+    pub fn met(&self) -> (u32, u32) {
+        self.n_encountered
+    }
+
+    /// Returns the uniform number of the source's idea `number`.
+    pub fn draw_uniform(&mut self, purpose: Purpose, number: u32) -> f64 {
+        self.rngs.draw_uniform(purpose, number)
+    }
+
+    /// Returns the next number of a stream that yields nothing by itself.
+    pub fn take_number(&mut self) -> u32 {
+        self.next_id += 1;
+        self.next_id - 1
+    }
+
+    /// Takes in how a decision on one of them ended.
+    pub fn heard(&mut self, stopped: bool) {
+        self.n_encountered.0 += u32::from(stopped);
+        self.n_encountered.1 += u32::from(!stopped);
+    }
+}
+
+/// What is drawn for each idea of a source.
+const IDEA_DRAW_PURPOSES: [Purpose; 6 + MAX_AXES] = {
+    let [axis_0, axis_1, axis_2, axis_3] = axes::STEP;
+    let shared = Purpose::SharedError;
+    [Purpose::Gap, Purpose::Cost, Purpose::Merit, Purpose::Risk, Purpose::Proposer, shared, axis_0, axis_1, axis_2, axis_3]
+};
+
+/// The dice of one source's ideas: ideas that follow each other share blocks of numbers.
+#[derive(Clone, Debug)]
+struct IdeaRandomStreams([Stream; IDEA_DRAW_PURPOSES.len()]);
+
+impl IdeaRandomStreams {
+    fn for_source(dice: &Dice, source: Key) -> IdeaRandomStreams {
+        IdeaRandomStreams(IDEA_DRAW_PURPOSES.map(|purpose| dice.stream(purpose, source, Key::NONE, 0)))
+    }
+
+    /// The uniform number of the source's idea `number`.
+    fn draw_uniform(&mut self, purpose: Purpose, number: u32) -> f64 {
+        let at = IDEA_DRAW_PURPOSES.iter().position(|drawn| *drawn == purpose).expect("ideas draw for no other purpose");
+        self.0[at].seek(u64::from(number));
+        self.0[at].uniform()
+    }
+
+    /// When the source's idea `number` comes, in ticks, if the one before it came at `last`.
+    fn arrival_time(&mut self, scenario: &Scenario, source: &Source, number: u32, last: f64) -> f64 {
+        let per_tick = source.per_day * scenario.clock.days_per_tick();
+        if per_tick <= 0.0 {
+            return f64::INFINITY;
+        }
+        match &source.dates {
+            Some(dates) => next_date(dates, last),
+            None => last + -math::ln(self.draw_uniform(Purpose::Gap, number)) / per_tick,
+        }
+    }
+}
+
+/// Returns the first date after a moment, both in ticks. A date is the last millisecond of its day, and a tick may hold several.
+fn next_date(dates: &Dates, after: f64) -> f64 {
+    let tick_ms = dates.calendar.tick_ms as f64;
+    dates.next_start_ms((after * tick_ms).round() as u64 + 1) as f64 / tick_ms
+}
+
+/// Something that a party could propose. What it is worth is hidden from the party: see [`crate::world::View::sight_of_idea`].
+#[derive(Clone, Copy, Debug)]
+pub struct Idea {
+    /// The stream that it came from.
+    pub source: SourceId,
+    pub(in crate::world) lineage: Lineage,
+    pub(in crate::world) arrival_number: u32,
+    pub(in crate::world) merit: f64,
+    /// Who has it.
+    pub proposer: PartyId,
+    /// What it costs.
+    pub cost: Money,
+    /// Cost over the reference cost.
+    pub size: f64,
+    /// Risk that a reader sees.
+    pub risk: f64,
+    /// Where it would move the course.
+    pub step: Point,
+    pub(in crate::world) shared_error: f64,
+    /// The share of the way to its target that the step covers, 0 to 1.
+    pub(in crate::world) step_fraction: f64,
+    pub(in crate::world) motion: Option<Motion>,
+}
+
+impl Idea {
+    /// The same idea made smaller: cost and course step shrink by `factor`, 0 to 1.
+    pub fn shaded(mut self, factor: f64) -> Idea {
+        self.cost = Money((self.cost.0 as f64 * factor) as u64);
+        self.size *= factor;
+        self.step.iter_mut().for_each(|axis| *axis *= factor);
+        self.step_fraction *= factor;
+        self
+    }
+}
+
+impl World<'_> {
+    /// Sets every stream to its first idea.
+    pub(in crate::world) fn restart_idea_streams(&mut self) {
+        for source in &self.scenario.sources {
+            let mut rngs = IdeaRandomStreams::for_source(&self.rng, source.key);
+            let next_time = rngs.arrival_time(self.scenario, source, 0, 0.0);
+            self.arrivals.push(Arrivals { rngs, next_id: 0, next_time, paused_gap: None, n_encountered: (0, 0) });
+        }
+    }
+
+    /// Other rules are in force from this morning. A new rate rescales the time to the next idea, so ideas keep their numbers.
+    pub(in crate::world) fn rescale_arrivals(&mut self, before: &Scenario) {
+        let (now, days) = (f64::from(self.now.0), before.clock.days_per_tick());
+        for ((arrivals, old), new) in self.arrivals.iter_mut().zip(&before.sources).zip(&self.scenario.sources) {
+            if let Some(dates) = &new.dates {
+                arrivals.next_time = next_date(dates, now);
+                continue;
+            }
+            if old.per_day.total_cmp(&new.per_day).is_eq() && old.dates.is_none() {
+                continue;
+            }
+            let first_gap = || -math::ln(arrivals.rngs.draw_uniform(Purpose::Gap, arrivals.next_id));
+            let gap = if old.per_day > 0.0 && old.dates.is_none() {
+                (arrivals.next_time - now) * old.per_day * days
+            } else {
+                arrivals.paused_gap.unwrap_or_else(first_gap)
+            };
+            arrivals.paused_gap = Some(gap);
+            arrivals.next_time = if new.per_day > 0.0 { now + gap / (new.per_day * days) } else { f64::INFINITY };
+        }
+    }
+
+    /// Returns whether any source has an idea in this tick.
+    pub(crate) fn has_due_ideas(&self) -> bool {
+        self.arrivals.iter().any(|arrivals| arrivals.next_time < f64::from(self.now.0 + 1))
+    }
+
+    /// The source's next idea if it comes in this tick.
+    #[inline(never)]
+    pub(crate) fn next_idea(&mut self, source: SourceId) -> Option<Idea> {
+        loop {
+            let Arrivals { rngs, next_id: next, next_time, .. } = &mut self.arrivals[source.idx()];
+            if *next_time >= f64::from(self.now.0 + 1) {
+                return None;
+            }
+            let number = *next;
+            *next += 1;
+            *next_time = rngs.arrival_time(self.scenario, &self.scenario.sources[source.idx()], *next, *next_time);
+            if let Some(idea) = self.draw_idea(source, number) {
+                return Some(idea);
+            }
+        }
+    }
+
+    /// `None` when nobody is left to have it.
+    fn draw_idea(&mut self, id: SourceId, number: u32) -> Option<Idea> {
+        let scenario = self.scenario;
+        let World { seats, parties, teams, ideal_points, position, arrivals, adversary, .. } = self;
+        let source = &scenario.sources[id.idx()];
+        let mut draw = |purpose| arrivals[id.idx()].rngs.draw_uniform(purpose, number);
+        let cost = Money((source.cost.drawn(|| draw(Purpose::Cost)).clamp(0.0, MOST_MONEY) * Money::MAJOR as f64) as u64);
+        let size = cost.major() / scenario.value.size_one();
+        if source.own_body != source.body && !seats.chairs(source.own_body).any(|party| parties.active[party.idx()]) {
+            return None;
+        }
+        let is_seated = |run: &&SeatRun| scenario.bodies[source.body.idx()].groups.contains(&GroupId::at(run.group));
+        let members: u32 = seats.runs(source.body).iter().filter(is_seated).map(|run| run.len).sum();
+        let chosen = (draw(Purpose::Proposer) * f64::from(members)) as usize;
+        let bars_thieves = scenario.kinds[source.kind.idx()].admission.bars_thieves;
+        let circle = seats.members(source.body).cycle().skip(chosen).take(members as usize);
+        let proposer = { circle }.find(|party| parties.active[party.idx()] && !(bars_thieves && adversary.is_exposed(*party)))?;
+        let target = match source.cell().filter(|_| source.own_body == source.body) {
+            Some(cell) => teams[cell.idx()].position,
+            None => ideal_points.of(proposer),
+        };
+        let reach = math::sqrt(size);
+        let step_fraction = (reach * scenario.space.step_share.value()).min(1.0);
+        let mut step = Point::default();
+        for axis in 0..scenario.space.axes as usize {
+            let noise = match scenario.space.step_noise.0 {
+                sd if sd > 0.0 => sd * math::normal_quantile(draw(axes::STEP[axis])),
+                _ => 0.0,
+            };
+            step[axis] = step_fraction * (target[axis] - position.course()[axis]) + reach * noise;
+        }
+        Some(Idea {
+            source: id,
+            lineage: Lineage::of(source.key, number),
+            arrival_number: number,
+            merit: source.merit.drawn(|| draw(Purpose::Merit)),
+            proposer,
+            cost,
+            size,
+            risk: source.risk.drawn(|| draw(Purpose::Risk)).max(0.0),
+            step,
+            step_fraction,
+            motion: None,
+            shared_error: match scenario.organisation.vigilance.shared_error.num {
+                0 => 0.0,
+                _ => math::normal_quantile(draw(Purpose::SharedError)),
+            },
+        })
+    }
+
+    /// An idea that its owner does not like stays where it is.
+    pub(crate) fn withhold_idea(&mut self, idea: &Idea) {
+        self.events.push(Event::KeptBack(idea.source));
+    }
+
+    /// An idea becomes a proposal and enters its route this morning.
+    ///
+    /// * `diverted`: part of its cost that would go where it should not.
+    /// * `adversary`: whether the adversary chose it.
+    pub(crate) fn submit_proposal(&mut self, idea: &Idea, diverted: Money, adversary: bool) -> ProposalId {
+        let scenario = self.scenario;
+        let proposal = ProposalId::at(self.proposals.count());
+        let source = &scenario.sources[idea.source.idx()];
+        let course_worth = self.position.worth_of(&idea.step);
+        // A hollow package delivers what the rest of its money pays for. It is harmful whatever that is, by as much as it loses.
+        let hollow = if diverted > Money(0) { diverted.major() / idea.cost.major() } else { 0.0 };
+        let (merit, loss) = (idea.merit * (1.0 - hollow), scenario.value.diversion_loss.0 * hollow);
+        let worth = if diverted > Money(0) { -loss.max(f64::MIN_POSITIVE) } else { merit + course_worth };
+        let (worth, Scrutiny { stakes, payer_stakes, need, strain }, obstructed) = match idea.motion {
+            // A motion counts as neither good nor harmful.
+            Some(motion) => (0.0, Scrutiny::ROUTINE, motion.insiders == Stance::Oppose),
+            None => (worth, self.scrutiny(source, idea.cost, idea.proposer), self.try_obstruct_proposal(idea.proposer)),
+        };
+
+        let doubt = if idea.motion.is_some() { 0.0 } else { self.initial_doubt(idea.proposer) };
+        let interest = self.draw_interest(idea.lineage);
+        let table = &mut self.proposals;
+        table.source.push(idea.source);
+        table.version.push(self.root.route_version(self.version, source.kind));
+        table.lineage.push(idea.lineage);
+        table.arrival.push(idea.arrival_number);
+        table.proposer.push(idea.proposer);
+        table.cost.push(idea.cost);
+        table.size.push(idea.size);
+        table.stakes.push(stakes);
+        table.payer_stakes.push(payer_stakes);
+        table.strain.push(strain);
+        table.need.push(need / interest);
+        table.interest.push(interest);
+        table.doubt.push(doubt);
+        table.shared_error.push(idea.shared_error);
+        table.told.push(false);
+        table.suspected.push(false);
+        table.merit.push(merit);
+        table.loss.push(loss);
+        table.risk.push(idea.risk);
+        table.step.push(idea.step);
+        table.pull.push(idea.step_fraction);
+        table.origin.push(*self.position.course());
+        table.worth.push(worth);
+        table.first_worth.push(worth);
+        table.submitted.push(self.now);
+        table.delivered.push(0.0);
+        table.revisions.push(0);
+        table.local.push(true);
+        table.diverted.push(diverted);
+        table.stolen.push(Money(0));
+        table.subject.push(idea.motion.map(|motion| motion.subject));
+        table.adversary.push(adversary);
+        table.obstructed.push(obstructed);
+        table.adversary_decisive.push(false);
+        table.outcome.push(None);
+        table.decided.push(Tick::NEVER);
+        table.completed.push(Tick::NEVER);
+
+        let slot = self.allocate_slot(proposal);
+        self.proposals.slot.push(slot);
+        self.states[slot.idx()].motion = idea.motion;
+        self.inform_originators(slot);
+        if let Some(cell) = source.cell() {
+            self.teams[cell.idx()].waiting += 1;
+        }
+        self.events.push(Event::Submitted(proposal));
+        self.events.extend(self.is_urgent(proposal).then_some(Event::Urgent(proposal)));
+        self.admit_or_enqueue(proposal);
+        proposal
+    }
+
+    /// Whoever brings a proposal forward knows it, and so do the adversary's insiders if they are to support or oppose it.
+    fn inform_originators(&mut self, slot: Slot) {
+        let at = self.states[slot.idx()].proposal.idx();
+        self.inform_party(slot, self.proposals.proposer[at]);
+        let is_supported = self.states[slot.idx()].motion.is_some_and(|motion| motion.insiders == Stance::Support);
+        if self.proposals.adversary[at] || self.proposals.obstructed[at] || is_supported {
+            for p in 0..self.parties.bought.len() {
+                if self.parties.bought[p] {
+                    self.inform_party(slot, PartyId::at(p));
+                }
+            }
+        }
+    }
+
+    /// A party knows a proposal that is new without having to read it.
+    pub(in crate::world) fn inform_party(&mut self, slot: Slot, party: PartyId) {
+        let World { scenario, states, rng: dice, parties, proposals, .. } = self;
+        JudgementContext { scenario, dice, parties, proposals }.read(&mut states[slot.idx()], party);
+    }
+}

@@ -1,0 +1,94 @@
+//! Random walks: the constituents' needs drift, and cells drift away from them. Outside review of a cell's work corrects part of
+//! its drift.
+//!
+//! A walk takes one number a tick in order, so many of its steps are worked out together.
+//!
+#![doc = include_str!("../../description/drift.md")]
+
+use crate::reuse::{ReusableBuffer, take_each};
+use crate::scenario::Scenario;
+use crate::world::World;
+use folkmoot_base::dice::{Dice, Key, Purpose, Stream, axes};
+use folkmoot_base::math;
+use folkmoot_base::units::{CellId, MAX_AXES, Tick};
+
+/// Steps that are worked out at a time.
+const STEP_BATCH_SIZE: usize = 128;
+
+/// One axis of a walk.
+struct RandomWalk {
+    random_stream: Stream,
+    steps: [f64; STEP_BATCH_SIZE],
+}
+
+impl RandomWalk {
+    /// The step of this tick, standard normal. No tick may be left out.
+    fn next_step(&mut self, now: Tick) -> f64 {
+        let at = now.0 as usize % STEP_BATCH_SIZE;
+        if at == 0 {
+            self.draw_steps();
+        }
+        self.steps[at]
+    }
+
+    #[cold]
+    fn draw_steps(&mut self) {
+        self.random_stream.fill(&mut self.steps);
+        math::wide::normal_quantile(&mut self.steps);
+    }
+}
+
+/// The walks of the purpose by axis, then those of each cell by axis. A walk of no size has none.
+#[derive(Default)]
+pub(in crate::world) struct RandomWalks {
+    purpose_walks: Vec<RandomWalk>,
+    cell_walks: Vec<Vec<RandomWalk>>,
+}
+
+impl RandomWalks {
+    /// Starts the walks of a replicate.
+    pub fn restart(&mut self, scenario: &Scenario, dice: &Dice) {
+        *self = RandomWalks {
+            purpose_walks: self.purpose_walks.emptied(),
+            cell_walks: take_each(&mut self.cell_walks, scenario.cells.len()),
+        };
+        let begun = |axes: [Purpose; MAX_AXES], key| {
+            let streams =
+                axes.into_iter().take(scenario.space.axes as usize).map(move |axis| dice.stream(axis, key, Key::NONE, 0));
+            streams.map(|random_stream| RandomWalk { random_stream, steps: [0.0; STEP_BATCH_SIZE] })
+        };
+        if scenario.space.purpose_drift.0 > 0.0 {
+            self.purpose_walks.extend(begun(axes::PURPOSE, Key::NONE));
+        }
+        for (walks, cell) in self.cell_walks.iter_mut().zip(&scenario.cells).filter(|(_, cell)| cell.drift > 0.0) {
+            walks.extend(begun(axes::CELL, cell.key));
+        }
+    }
+}
+
+impl World<'_> {
+    /// Somebody outside a cell had a say on its work: it comes part of the way back to the purpose, as those see it who lead.
+    ///
+    /// Oversight holds cells to the purpose, not the calendar: where nobody looks they drift as far as chance takes them.
+    pub(in crate::world) fn correct_cell_drift(&mut self, cell: CellId) {
+        let goal = self.funder_influence.bend(self.purpose());
+        for (at, goal) in self.teams[cell.idx()].position.iter_mut().zip(goal) {
+            *at += self.scenario.cells[cell.idx()].pull_back * (goal - *at);
+        }
+    }
+
+    /// One tick of every walk.
+    pub(crate) fn advance_random_walks(&mut self) {
+        let scenario = self.scenario;
+        let root = math::sqrt(self.days_per_tick);
+        let World { random_walks, position, teams, now, .. } = self;
+        for (axis, walk) in random_walks.purpose_walks.iter_mut().enumerate() {
+            position.drift(axis, scenario.space.purpose_drift.0 * root * walk.next_step(*now));
+        }
+        for ((team, cell), random_walks) in teams.iter_mut().zip(&scenario.cells).zip(&mut random_walks.cell_walks) {
+            for (axis, walk) in random_walks.iter_mut().enumerate() {
+                team.position[axis] += cell.drift * root * walk.next_step(*now);
+            }
+        }
+    }
+}
