@@ -173,7 +173,7 @@ pub enum Among {
 #[derive(Clone, Copy, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 #[schemars(rename = "EffectFile")]
-pub enum Effect<G = GroupId, C = CellId, P = Point, B = <C as Naming>::Body> {
+pub enum Effect<G = GroupId, C = CellId, P = Point, B = BodyId> {
     /// Members join a group or a cell. A `later` group is there from then on.
     Joins(Movement<G>),
     /// Members leave with what the exit right gives, and are not replaced. A cell that all leave closes. Without `notice` they leave
@@ -192,20 +192,6 @@ pub enum Effect<G = GroupId, C = CellId, P = Point, B = <C as Naming>::Body> {
     Loses(Ratio),
     /// All terms in this elected body end, and it is elected anew that day; those in office may stand again.
     Election(B),
-}
-
-/// How an effect refers to a body: by name where it names cells, and by id where they have ids.
-pub trait Naming {
-    /// The name or the id.
-    type Body;
-}
-
-impl Naming for CellId {
-    type Body = BodyId;
-}
-
-impl Naming for String {
-    type Body = String;
 }
 
 /// Members who join or leave together.

@@ -42,7 +42,7 @@ pub struct ChangeFile {
     pub set: Edits,
     /// One-off effects, in order. Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub does: Vec<Effect<String, String, Vec<Number>>>,
+    pub does: Vec<Effect<String, String, Vec<Number>, String>>,
     /// Time after which the change expires, above 0. Absent: it is permanent.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub lasts: Option<Length>,

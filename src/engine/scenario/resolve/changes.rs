@@ -107,7 +107,12 @@ impl Resolver<'_, '_> {
         }
     }
 
-    fn resolve_effect(&mut self, path: &str, effect: &Effect<String, String, Vec<Number>>, change: &ChangeFile) -> Effect {
+    fn resolve_effect(
+        &mut self,
+        path: &str,
+        effect: &Effect<String, String, Vec<Number>, String>,
+        change: &ChangeFile,
+    ) -> Effect {
         let mut movement = |key: &str, Movement { group, count, notice }: &Movement<String>| {
             if *notice && key == "joins" {
                 let hint = "remove `notice`; `votes_after` makes newcomers wait for a seat";

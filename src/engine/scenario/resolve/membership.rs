@@ -21,7 +21,7 @@ impl Resolver<'_, '_> {
             let (name, Membership { later, replaced_after, .. }) = (group.name.as_str(), group.membership);
             let path = format!("{}.{name}", if at < self.file.people.0.len() { "people" } else { "cells" });
             replaced_after.into_iter().for_each(|wait| _ = self.durations.ticks(&format!("{path}.replaced_after"), wait));
-            let brings = |effect: &Effect<String, String, _>| match effect {
+            let brings = |effect: &Effect<String, String, _, String>| match effect {
                 Effect::Joins(Movement { group, .. }) | Effect::Splits { into: group, .. } => group == name,
                 Effect::Leaves(_) | Effect::Purpose(_) | Effect::Loses(_) | Effect::Election(_) => false,
             };
@@ -37,7 +37,7 @@ impl Resolver<'_, '_> {
         }
     }
 
-    fn effects(&self) -> impl Iterator<Item = (&ChangeFile, &Effect<String, String, Vec<crate::scenario::Number>>)> {
+    fn effects(&self) -> impl Iterator<Item = (&ChangeFile, &Effect<String, String, Vec<crate::scenario::Number>, String>)> {
         self.file.changes.0.iter().flat_map(|(_, change)| change.does.iter().map(move |effect| (change, effect)))
     }
 
