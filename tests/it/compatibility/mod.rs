@@ -5,5 +5,6 @@ mod flags;
 mod long_amounts;
 mod old_programs;
 mod paths;
+mod released_api;
 mod stored_formats;
 mod user_program;
