@@ -4,6 +4,8 @@ use crate::metrics::{Columns, Over, clash};
 use crate::scenario::load::{self, Template};
 use crate::scenario::result_tables::Tables;
 use crate::scenario::{ChangeSet, Parameter, Problem, Problems, Scenario, snapshot_text};
+use folkmoot_parser::load::with_authored_document;
+use folkmoot_parser::parameters::parameter::parameters;
 use std::path::Path;
 
 const TABLES: Tables = Tables {
@@ -35,7 +37,7 @@ impl Scenario {
     /// # Errors
     /// Everything that is wrong with the file or an edit, each with its place.
     pub fn review(path: &Path, sets: &[(String, String)]) -> Result<(Scenario, Vec<Problem>, Vec<String>), Problems> {
-        load::with_text(path, &|text| Scenario::review_text(path, text, sets))
+        folkmoot_parser::load::with_text(path, &|text| Scenario::review_text(path, text, sets))
     }
 
     /// Reads a scenario like [`Scenario::load_with`], as if the file at `path` contained `text`.
@@ -81,7 +83,7 @@ impl Scenario {
     /// Reads a file like [`Scenario::load_of_any_size`], with every number that it has, and which of them its author wrote.
     pub fn load_with_parameters(path: &Path, sets: &[(String, String)]) -> Result<(Scenario, Vec<Parameter>), Problems> {
         let scenario = Scenario::load_of_any_size(path, sets)?;
-        let parameters = scenario.parameters(path, sets)?;
+        let parameters = with_authored_document(path, sets, &|author| parameters(&scenario.name, &scenario.resolved, author))?;
         Ok((scenario, parameters))
     }
 
@@ -132,5 +134,34 @@ fn reject_if_too_large((scenario, warnings): (Scenario, Vec<Problem>)) -> Result
     match scenario.too_large {
         Some(problem) => Err(Problem::into(*problem)),
         None => Ok((scenario, warnings)),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn what_the_author_wrote_is_told_from_defaults() {
+        let edits = [("people.core.context".to_owned(), "0.5".to_owned())];
+        let (_, numbers) = Scenario::load_with_parameters(Path::new("../../scenarios/partnership.toml"), &edits)
+            .unwrap_or_else(|problems| panic!("{problems}"));
+        let find = |path: &str| numbers.iter().find(|said| said.path == path).unwrap_or_else(|| panic!("no number at `{path}`"));
+        for (path, by_author, shown, doubled) in [
+            ("people.lead_funder.pledge", true, "700000", "1400000"),
+            ("people.core.context", true, "0.5", "1"),
+            ("people.core.theta", false, "0.4", "0.8"),
+            ("people.lead_funder.exit_threshold.normal.sd", false, "0.2", "0.4"),
+            ("bodies.core.meets.attendance", true, "80%", "\"160%\""),
+            ("decisions.operational.route.review.optimistic.window", true, "3 days", "\"6 days\""),
+            ("cells.gardens.people.attention", false, "2", "4"),
+            ("people.domain_expert.attention", false, "1 per 5 days", "\"2 per 5 days\""),
+            ("adversary.plan.0.self_deal.diverted", true, "50%", "\"100%\""),
+        ] {
+            let found = find(path);
+            assert_eq!((found.by_author, found.shown().as_str()), (by_author, shown), "{path}");
+            assert_eq!(found.with(2.0 * found.number), doubled);
+        }
+        assert!(numbers.iter().all(|said| said.path != "seed" && said.path != "horizon" && !said.path.ends_with(".kind")));
     }
 }

@@ -52,7 +52,7 @@ fn rules_roll_no_dice_and_nor_they_nor_power_do_io() {
 /// Tallies, thresholds, payments and weights are exact.
 #[test]
 fn money_and_votes_are_counted_in_integers() {
-    for place in ["src/base/rules", "src/engine/attack"] {
+    for place in ["src/base/rules", "src/parser/attack"] {
         forbid(place, &["f64", "f32"]);
     }
     let treasury = code(Path::new("src/engine/world/money/treasury.rs"));
@@ -100,7 +100,7 @@ fn files_are_short() {
 /// Between crates the compiler refuses a circle. Within one, modules are taken away that name none of those left, until none is left.
 #[test]
 fn the_modules_of_a_room_form_no_circle() {
-    for room in ["src/base", "src/engine", "src/model", "src/records", "src/study"] {
+    for room in ["src/base", "src/engine", "src/model", "src/parser", "src/records", "src/study"] {
         let mut names: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
         let first_word = |text: &str| text.chars().take_while(|c| c.is_alphanumeric() || *c == '_').collect::<String>();
         for path in sources(room) {

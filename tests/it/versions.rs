@@ -36,7 +36,7 @@ fn violations(before: &str, now: &str) -> Vec<String> {
         match (unchanged[2] == now[2], unchanged[3] == now[3]) {
             (true, true) => None,
             (_, false) => Some(format!("{}: the results changed; raise MODEL_VERSION", now[0])),
-            (false, _) => Some(format!("{}: the point id changed; see src/engine/scenario/syntax/later_keys.rs", now[0])),
+            (false, _) => Some(format!("{}: the point id changed; see src/parser/syntax/later_keys.rs", now[0])),
         }
     };
     rows(now).iter().filter_map(violation).collect()

@@ -1,81 +1,10 @@
-//! Spending limits: their periods, and the proposals that they apply to. A run reads the same table as the file has.
+//! The proposals that spending limits apply to.
 
-use super::calendar::{Calendar, DayOfYear, PerCalendar};
-use super::{Pays, Scenario, Source, SpendingControl};
+use super::calendar::Calendar;
+use super::{Limit, Pays, Period, Scenario, Source, SpendingControl};
 use folkmoot_base::rules::route::{self, Step};
 use folkmoot_base::rules::{Asks, Ending, Stage};
 use folkmoot_base::units::{BodyId, CellId, Money, Tick};
-use folkmoot_base::written::Length;
-use schemars::JsonSchema;
-use serde::{Deserialize, Serialize};
-
-/// A spending limit: a largest proposal, totals per period, or both. The whole cost of a proposal counts on the day on which it is
-/// committed, whenever its instalments are paid.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
-#[serde(deny_unknown_fields)]
-pub struct Limit {
-    /// Largest cost of one proposal, in currency units, above 0; exactly this much is allowed. Absent: any cost.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub request: Option<Money>,
-    /// Largest total that is committed in one period, in currency units, above 0; needs `every`, `per` or `within`. What a period
-    /// leaves unused is not carried over. Absent: any total.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub amount: Option<Money>,
-    /// Length of a period, above 0; the first begins at the start. Absent: the period is given by `per` or `within`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub every: Option<Length>,
-    /// A period of the calendar, in place of `every`; see `starts_on`. A run that starts within a period has the whole total for
-    /// the rest of it. Absent: the period is given by `every` or `within`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub per: Option<PerCalendar>,
-    /// First day of the financial year, such as `"April"` or `"6 April"`, from which the periods of `per` are counted. Absent:
-    /// 1 January.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schemars(with = "Option<String>")]
-    pub year_starts: Option<DayOfYear>,
-    /// A rolling period, in place of `every`, above 0: the totals hold for any time of this length. Absent: the period is given
-    /// by `every` or `per`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub within: Option<Length>,
-    /// Largest total that is committed to the proposals of any one member in one period, in currency units, above 0; needs
-    /// `every`, `per` or `within`. Absent: only `amount` limits a member.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub per_member: Option<Money>,
-}
-
-/// The time over which a limit adds up commitments.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[doc(hidden)]
-pub enum Period {
-    Fixed(Length),
-    /// With the first day of the year.
-    Calendar(PerCalendar, DayOfYear),
-    Rolling(Length),
-}
-
-impl Limit {
-    /// Returns `None` for a limit on single proposals only.
-    #[doc(hidden)]
-    pub fn period(self) -> Option<Period> {
-        let calendar = || self.per.map(|per| Period::Calendar(per, self.year_starts.unwrap_or_default()));
-        self.every.map(Period::Fixed).or(self.within.map(Period::Rolling)).or_else(calendar)
-    }
-
-    /// Returns the length of a period in days, the mean if it follows the calendar.
-    #[doc(hidden)]
-    pub fn period_days(self) -> Option<f64> {
-        self.period().map(|period| match period {
-            Period::Fixed(length) | Period::Rolling(length) => length.in_days(),
-            Period::Calendar(per, _) => per.mean_days(),
-        })
-    }
-
-    /// Returns the most that one proposal may cost while nothing else has been committed.
-    #[doc(hidden)]
-    pub fn largest_cost(self) -> Option<Money> {
-        [self.request, self.amount, self.per_member].into_iter().flatten().min()
-    }
-}
 
 /// The bodies whose limits apply to a proposal. Only a later vote or consent in its favour lifts the limit of a body.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]

@@ -1,10 +1,8 @@
-//! How members join and leave a group, and what they contribute besides money.
+//! How members join and leave a group.
 
 use folkmoot_base::rules::exit::{Exit, Notice};
-use folkmoot_base::units::{CellId, Ticks};
+use folkmoot_base::units::Ticks;
 use folkmoot_base::written::{Length, Rate};
-use schemars::JsonSchema;
-use serde::{Deserialize, Serialize};
 
 /// How the members of a group come and go. By default they are all there from the start, and nobody joins.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -19,14 +17,6 @@ pub struct Membership {
     pub replaced_after: Option<Length>,
     /// Rows kept for newcomers, beyond the group's `count`. A row is never used twice.
     pub spare_rows: u32,
-}
-
-impl super::Group {
-    /// Returns whether any of its members can have pledged money.
-    #[doc(hidden)]
-    pub fn is_funder(&self) -> bool {
-        self.pledge.moments().0 > 0.0 || self.members.iter().any(|member| member.pledge.is_some_and(|pledge| pledge > 0.0))
-    }
 }
 
 impl super::Scenario {
@@ -48,15 +38,4 @@ impl Membership {
     pub fn is_dynamic(&self) -> bool {
         self.later || self.joins.is_some() || self.turnover.is_some() || self.replaced_after.is_some() || self.spare_rows > 0
     }
-}
-
-/// Labour that a member lends to a cell.
-#[derive(Clone, Copy, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
-#[serde(deny_unknown_fields)]
-#[schemars(rename = "LendingFile")]
-pub struct Lending<C = CellId> {
-    /// The cell, which gets the labour while it is open.
-    pub cell: C,
-    /// Person-days that each member lends: `"4 per month"`, or a number per day.
-    pub days: Rate,
 }

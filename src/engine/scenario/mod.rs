@@ -1,114 +1,95 @@
 //! The scenario: the input of a run, valid by construction.
 //!
-//! This file defines the resolved form: units are converted, names are ids, defaults are filled in and all checks are done. The
-//! submodules handle syntax and errors.
+//! This module defines the resolved form: units are converted, names are ids, defaults are filled in and all checks are done. The
+//! file format, its syntax and its errors come from `folkmoot-parser`.
 
-mod accountability;
-mod archetype;
-mod archetype_traits;
-mod calendar;
 mod changes;
-mod declared;
-mod diagnostics;
 mod dues;
 mod eligibility;
 mod estimates;
-mod file;
+mod group;
 mod limits;
 pub(crate) mod load;
-mod meetings;
-mod member_table;
 mod membership;
-mod optional_keys;
-mod parameters;
+mod organisation;
 mod preset;
-mod prices;
-mod quantity;
+mod provenance;
 mod queries;
-mod register;
-#[doc(hidden)]
-pub mod report;
 mod resolve;
 pub(crate) mod result_tables;
-mod sanctions_file;
 mod shared_defaults;
+mod snapshot;
 mod spending;
-mod syntax;
-mod version_files;
 mod versions;
 
-mod organisation;
-
-pub use crate::edits::{ChangeSet, Edits};
-pub use crate::problem::{Problem, Problems, Severity};
-pub(crate) use accountability::CaseMotion;
-pub use accountability::{
-    Audit, Complaints, Dismissal, Instalments, ProposedFile, Recovery, Sanctions, SuspensionProcedure, Trigger,
-};
-pub use calendar::{Dates, DayOfYear, PerCalendar};
-pub use catalogue::{CATALOGUE, PLACEHOLDERS, Term, inline};
-pub use changes::{Among, Bounds, Change, Conditions, Effect, Headcount, Movement, Pending, Recent, Survey};
-use diagnostics::{ambiguous_numbers, error_messages, key_examples, syntax_hints};
-pub use dues::Dues;
-pub use eligibility::{Eligibility, Inactivity, Incompatibility, TermLimit};
+pub use changes::Change;
+pub use eligibility::{Eligibility, TermLimit};
 pub(crate) use estimates::{expected_merit, outlook};
 use estimates::{resource_demand, timing};
-pub use file::adversary::{AdversaryFile, InsidersFile};
 pub use folkmoot_base::dice::Distribution;
-pub use limits::Limit;
+pub use group::{Group, Member};
 #[doc(hidden)]
-pub use limits::{Approvers, Period};
-pub use meetings::{Convening, Meetings};
-#[doc(hidden)]
-pub use meetings::{Reconvening, Schedule, SpecialMeetings};
-pub use membership::{Lending, Membership};
-pub use organisation::{
-    Adversary, Budget, CaptureConditions, Feelings, InsiderOffice, Leverage, Organisation, Participation, Pays, Protest,
-    Tranches, Vigilance,
-};
+pub use limits::Approvers;
+pub use load::Template;
+pub use membership::Membership;
+pub use organisation::{Adversary, InsiderOffice, Organisation, Protest};
 pub use outlook::Outlook;
-pub use parameter::Parameter;
-use parameters::{catalogue, parameter, provenance, schema, variations};
 pub use preset::{PRESETS, Preset};
-pub use prices::{Price, Prices};
-pub use provenance::{Stipulation, Warrant};
-pub use quantity::{Scale, all_shown, number, quantity, shown, thousands_apart};
 pub use queries::has_deadline;
 pub use resolve::rounded_down;
-pub use resource_demand::{Demand, MOST_MEMORY, MOST_RUNS, MOST_TICKS};
-pub use schema::json_schema;
-pub use set::{NONE, UNCHANGED, edited};
+pub use resource_demand::{Demand, MOST_MEMORY, MOST_RUNS, MOST_TICKS, in_bytes, overflows};
 pub use shared_defaults::describe_value_unit;
-pub use spending::{Income, SpendingControl, TreasuryPolicy, Wallet};
-use syntax::{document, later_keys, read, retired, set, write};
+pub(crate) use snapshot::snapshot_text;
+pub use spending::SpendingControl;
 pub use timing::Timing;
-pub use variations::{Knob, NO_RUN_READS, knobs, places};
-pub(crate) use version_files::snapshot_text;
 pub use versions::Versions;
 
-pub use ambiguous_numbers::{doubtful, has_two_meanings, is_thousands, plainly};
-pub use document::{Document, Node, entries, split_path};
-pub use error_messages::nearest_or_all;
-pub use file::people::{BenefitsFrom, Group, Trust};
-pub use file::token_amount::TokenAmount;
-pub use file::work::Motivation;
-pub use file::{Hours, Law, Length, Number, Positive, Seed, Space, Value};
-pub use file::{MECHANISMS, ratio_of};
+pub use folkmoot_parser::ambiguous_numbers::{has_two_meanings, is_thousands, plainly};
+pub use folkmoot_parser::diagnostics::error_messages::nearest_or_all;
+pub use folkmoot_parser::edits::{ChangeSet, Edits};
+pub use folkmoot_parser::file::adversary::{AdversaryFile, InsidersFile};
+pub use folkmoot_parser::file::people::{BenefitsFrom, Trust};
+pub use folkmoot_parser::file::token_amount::TokenAmount;
+pub use folkmoot_parser::file::work::Motivation;
+pub use folkmoot_parser::file::{Hours, Law, Length, MECHANISMS, Number, Positive, Seed, Space, Value, ratio_of};
+pub use folkmoot_parser::input::unreadable;
+pub use folkmoot_parser::parameters::catalogue::{CATALOGUE, PLACEHOLDERS, Term, inline};
+pub use folkmoot_parser::parameters::parameter::Parameter;
+pub use folkmoot_parser::parameters::provenance::{Stipulation, Warrant};
+pub use folkmoot_parser::parameters::variations::{Knob, NO_RUN_READS, knobs, places};
+pub use folkmoot_parser::problem::{Problem, Problems, Severity};
+pub use folkmoot_parser::quantity::{Scale, all_shown, number, quantity, shown, thousands_apart};
+pub use folkmoot_parser::register::{Chosen, NAMED_TWICE, PointTable, Register, and_alike, repeated};
+pub use folkmoot_parser::schema::json_schema;
+pub use folkmoot_parser::settings::{
+    Among, Audit, BodyKind, Bounds, Budget, CaptureConditions, Complaints, Conditions, Convening, Dates, DayOfYear, Dismissal,
+    Dues, Effect, Feelings, Headcount, Inactivity, Income, Incompatibility, Instalments, Lending, Leverage, Limit, Meetings,
+    Movement, Participation, Pays, Pending, PerCalendar, Price, Prices, ProposedFile, Recent, Recovery, Sanctions, Survey,
+    SuspensionProcedure, Tranches, TreasuryPolicy, Trigger, Vigilance, Wallet,
+};
 #[doc(hidden)]
-pub use later_keys::identifying_text;
-pub use load::{Template, portable, unreadable};
-pub use register::{Chosen, Figure, NAMED_TWICE, PointTable, Register, TableText, and_alike, repeated};
-pub use resource_demand::{in_bytes, overflows};
+pub use folkmoot_parser::settings::{Period, Reconvening, Schedule, SpecialMeetings};
+pub use folkmoot_parser::syntax::ambiguity::doubtful;
+pub use folkmoot_parser::syntax::document::{Document, Node, entries, split_path};
+pub use folkmoot_parser::syntax::set::{NONE, UNCHANGED, edited};
+pub use folkmoot_parser::syntax::write::portable;
+pub use folkmoot_parser::table::{Figure, TableText};
+#[doc(hidden)]
+pub use folkmoot_parser::{report, syntax::later_keys::identifying_text};
+
+use folkmoot_parser::diagnostics::{error_messages, key_examples};
+use folkmoot_parser::file;
+pub(crate) use folkmoot_parser::settings::CaseMotion;
+use folkmoot_parser::settings::calendar;
+use folkmoot_parser::syntax::{document, read, write};
+use folkmoot_parser::versions::declared;
 
 use folkmoot_base::dice::Key;
 use folkmoot_base::rules::admission::Admission;
 use folkmoot_base::rules::election::Election;
 use folkmoot_base::rules::{Federation, Route};
-use folkmoot_base::units::{BodyId, CellId, Clock, GroupId, KindId, PartyId, Ratio, SourceId, Ticks, Weight};
-use schemars::JsonSchema;
-use serde::{Deserialize, Serialize};
+use folkmoot_base::units::{BodyId, CellId, Clock, GroupId, KindId, Ratio, SourceId, Ticks};
 use std::collections::BTreeMap;
-use std::ops::Range;
 
 /// Most money that anybody pledges and any proposal asks for, major units. A law that exceeds it in more than one run of a million
 /// is refused.
@@ -187,73 +168,6 @@ pub struct Scenario {
     pub has_default_reference_cost: bool,
     /// The date of the first day.
     pub starts_on: DayOfYear,
-}
-
-impl Group {
-    /// Probability that a member comes to one of a body's meetings, 0 to 1. The turnout of all says nothing of those elected.
-    pub fn attendance(&self, body: &Body, meets: &Meetings) -> Ratio {
-        self.turnout.filter(|_| body.elected.is_none()).unwrap_or(meets.attendance)
-    }
-
-    /// Number of its rows in a run: its first members, and those who may join.
-    pub fn n_rows(&self) -> u32 {
-        self.count.saturating_add(self.membership.spare_rows)
-    }
-
-    /// Its parties, by number; those who may join included.
-    pub(crate) fn parties(&self) -> Range<usize> {
-        self.first.idx()..self.first.idx() + self.n_rows() as usize
-    }
-
-    /// The index of a party in the group, from 0: its position in every stream of random numbers.
-    pub fn place_of(&self, party: PartyId) -> u32 {
-        party.0 - self.first.0
-    }
-
-    /// The name of the member with this index: its own where the file gives one, else the group's, with a number from 1 where the
-    /// group has several.
-    pub fn name_of(&self, place: u32) -> String {
-        let own = self.members.get(place as usize).map(|member| member.name.as_str()).filter(|name| !name.is_empty());
-        match own {
-            Some(own) => own.to_owned(),
-            None if self.count == 1 && place == 0 => self.name.clone(),
-            None => format!("{} {}", self.name, place + 1),
-        }
-    }
-}
-
-/// What a table says of one member; `None` falls back to the group.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Member {
-    /// Name, for traces.
-    pub name: String,
-    /// See [`Group::attention`].
-    pub attention: Option<f64>,
-    /// See [`Group::context`].
-    pub context: Option<f64>,
-    /// See [`Group::theta`].
-    pub theta: Option<f64>,
-    /// See [`Group::pledge`].
-    pub pledge: Option<f64>,
-    /// Voting tokens, in units of [`Scenario::per_token`].
-    pub tokens: Option<Weight>,
-}
-
-/// The type of a body. Cells form bodies of their own and need no type.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
-#[serde(rename_all = "snake_case")]
-pub enum BodyKind {
-    /// Use for those who fund or own the organisation, such as partners or a general meeting.
-    StakeholderGroup,
-    /// Use for the team that coordinates the cells; its members may defer to funders (`leverage.deference`).
-    TopLevelCell,
-    /// Use for a board, a committee or an officer who decides on behalf of others.
-    Council,
-    /// Use for an open group of accounts, such as token holders: a proposer loses no trust when accusers stop its proposal.
-    Community,
-    /// A cell.
-    #[serde(skip)]
-    Cell,
 }
 
 /// A body that decides.

@@ -1,6 +1,6 @@
 //! Queries derived from a resolved scenario.
 
-use super::{BenefitsFrom, Body, BodyKind, Scenario};
+use super::{BenefitsFrom, Body, BodyKind, CaseMotion, Scenario};
 use folkmoot_base::math;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::weight::{Basis, Curve, Measure};
@@ -13,6 +13,13 @@ pub fn has_deadline(stage: &Stage) -> bool {
 }
 
 impl Scenario {
+    /// Returns what the motions of a stream would do in a case; `None` for any other stream.
+    pub(crate) fn case_motion_of(&self, source: SourceId) -> Option<CaseMotion> {
+        let source = Some(&self.sources[source.idx()]).filter(|source| source.is_motion)?;
+        let is_named = |aim: &CaseMotion| source.name.trim_end_matches(|c: char| c == '_' || c.is_ascii_digit()) == aim.noun();
+        [CaseMotion::Dismissal, CaseMotion::Suspension, CaseMotion::Reinstatement].into_iter().find(is_named)
+    }
+
     /// What people call a group, body, kind or stage of this name.
     pub fn called(&self, name: &str) -> String {
         self.names.get(name).cloned().unwrap_or_else(|| name.replace('_', " "))

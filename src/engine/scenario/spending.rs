@@ -1,44 +1,8 @@
-//! Controls on spending besides limits: wallets, the reserve and regular income. A run reads the same tables as the file has.
+//! The controls on spending, and where the money of a proposal comes from.
 
-use super::{Pays, Scenario, Source};
+use super::{Income, Pays, Scenario, Source};
 use folkmoot_base::units::{BodyId, CellId, KindId, Money};
-use folkmoot_base::written::Length;
-use schemars::JsonSchema;
-use serde::{Deserialize, Serialize};
-
-/// A separate account, filled from the common pool. Its holders' proposals are paid from it and from nothing else.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
-#[serde(deny_unknown_fields)]
-pub struct Wallet {
-    /// Amount in the wallet at the start, in currency units.
-    pub amount: Money,
-    /// Time between top-ups to `amount`, above 0. Absent: only a stream that `refills` the wallet adds to it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub every: Option<Length>,
-}
-
-/// Money that comes in regularly, besides pledges.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
-#[serde(deny_unknown_fields)]
-pub struct Income {
-    /// Amount of each payment, in currency units, above 0.
-    pub amount: Money,
-    /// Time between payments, above 0; the first is made at the start.
-    pub every: Length,
-}
-
-/// The reserve and the regular income of the common pool.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
-#[serde(deny_unknown_fields)]
-pub struct TreasuryPolicy {
-    /// Uncommitted money that proposals, budgets and wallets must leave in the pool, in currency units. It can still pay for
-    /// audits, for members who leave, and for a kind of decision with `uses_reserve`. Absent: none.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub reserve: Option<Money>,
-    /// Regular income. Absent: none.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub income: Option<Income>,
-}
+use serde::Serialize;
 
 /// The control that keeps a proposal from being paid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]

@@ -1,9 +1,9 @@
 //! What limits, wallets and the reserve allow, whatever members do.
 
-use crate::scenario::resolve::reference_cost::median_of_mixture;
 use crate::scenario::{Approvers, Pays, Scenario, Source, SpendingControl};
 use folkmoot_base::rules::route::{self, Ending, Step};
 use folkmoot_base::units::{BodyId, Money};
+use folkmoot_parser::defaults::median_of_mixture;
 use std::collections::BTreeSet;
 
 impl Scenario {

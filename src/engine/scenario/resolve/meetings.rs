@@ -5,7 +5,7 @@ use crate::scenario::calendar::{Calendar, Dates, MONTHS, month_named, parse_date
 use crate::scenario::error_messages::nearest_or_all;
 use crate::scenario::file::ProposalsFile;
 use crate::scenario::file::meetings::{MeetsFile, ReconveneFile, SpecialFile, WindowsFile};
-use crate::scenario::meetings::{Convening, Meetings, Reconvening, Schedule, SpecialMeetings};
+use crate::scenario::{Convening, Meetings, Reconvening, Schedule, SpecialMeetings};
 use folkmoot_base::rules::{Defect, Flaw};
 use folkmoot_base::units::Ticks;
 

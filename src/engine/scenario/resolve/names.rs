@@ -4,10 +4,10 @@ use super::Resolver;
 use crate::scenario::declared::MAX_CHANGES;
 use crate::scenario::document::Document;
 use crate::scenario::result_tables::Tables;
-use crate::scenario::set::SECTIONS;
 use crate::scenario::{Scenario, error_messages};
 use folkmoot_base::text::snake_case;
 use folkmoot_base::units::{BodyId, CellId, ChangeId, GroupId, KindId};
+use folkmoot_parser::edits::SECTIONS;
 use std::collections::BTreeSet;
 
 /// All names of a file, in the order of their ids.

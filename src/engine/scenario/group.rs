@@ -1,0 +1,132 @@
+//! Groups and their members, as a run reads them.
+
+use super::{BenefitsFrom, Body, Distribution, Dues, Lending, Meetings, Membership, Tranches, Trust};
+use folkmoot_base::dice::Key;
+use folkmoot_base::units::{CellId, Money, PartyId, Point, Ratio, Weight};
+use std::ops::Range;
+
+/// A group of like parties, with nothing left to its archetype.
+#[derive(Clone, Debug)]
+pub struct Group {
+    /// Name in the file; for a cell's members, the cell's name.
+    pub name: String,
+    /// Address of its dice.
+    pub key: Key,
+    /// Its first party; the others follow.
+    pub first: PartyId,
+    /// Number of parties at the start, or when the group forms.
+    pub count: u32,
+    /// Whom its members trust to vote for them, the first that fits a kind of decision.
+    pub trusts: Vec<Trust>,
+    /// What a table says of each member; empty without a table, else one per party.
+    pub members: Vec<Member>,
+    /// How its members come and go.
+    pub membership: Membership,
+    /// What each member contributes in kind.
+    pub in_kind: Money,
+    /// Labour that each member lends to a cell.
+    pub lends: Option<Lending>,
+    /// Dues that each member pays.
+    pub dues: Option<Dues>,
+    /// Proposals that a member reads per day, across all bodies.
+    pub attention: Distribution,
+    /// Probability that a member takes part; `None` if that follows from `attention` and a meeting's `attendance`.
+    pub turnout: Option<Ratio>,
+    /// Whether `attention` applies to each open proposal separately instead of being shared among them.
+    pub alone: bool,
+    /// How much a member knows about the subject of proposals, from 0 (nothing) to 1 (everything).
+    pub context: Distribution,
+    /// How bad a proposal must look before a member objects, in standard deviations of merit.
+    pub theta: Distribution,
+    /// How far from zero a member's judgement must be before the member takes a side, in units of merit.
+    pub tolerance: f64,
+    /// Ambiguity aversion, no unit, from 0.
+    pub alpha: f64,
+    /// Aversion to a proposal's risk, no unit, from 0.
+    pub rho: f64,
+    /// How much a member cares which direction the organisation takes, no unit, from 0.
+    pub stake: f64,
+    /// Private benefit that a proposal brings the member, in addition to its value for the purpose, in units of merit.
+    pub own_benefit: f64,
+    /// Whose proposals bring a member its `own_benefit`.
+    pub benefits_from: BenefitsFrom,
+    /// Mean of the members' preferred position on each axis, relative to the initial purpose; omitted axes are 0.
+    pub ideal: Point,
+    /// Standard deviation of the members' preferred position on each axis.
+    pub ideal_spread: f64,
+    /// Merit that a member expects of a proposal before reading it; `None` for the mean merit of submitted proposals.
+    pub trust: Option<f64>,
+    /// A member leaves when satisfaction, minus the reasons to leave in `[feelings]`, falls below this level, in units of
+    /// merit.
+    pub exit_threshold: Distribution,
+    /// How fast satisfaction adapts to outcomes, 0 to 1 per completed piece of work.
+    pub omega: f64,
+    /// Level of satisfaction below which a member withholds the next instalment, in units of merit.
+    pub renewal: f64,
+    /// Money that each member pledges, in currency units.
+    pub pledge: Distribution,
+    /// Instalments in which the pledge is paid; `None` for all of it at the start.
+    pub tranches: Option<Tranches>,
+    /// Cell that has first call on the member's money, if `[exit]` has `charged = "earmarked"`.
+    pub earmark: Option<CellId>,
+    /// Voting tokens that each member holds, in votes.
+    pub tokens: Distribution,
+    /// Private money that a member can stake in disputes and on objections, in currency units.
+    pub purse: Money,
+}
+
+impl Group {
+    /// Returns whether any of its members can have pledged money.
+    #[doc(hidden)]
+    pub fn is_funder(&self) -> bool {
+        self.pledge.moments().0 > 0.0 || self.members.iter().any(|member| member.pledge.is_some_and(|pledge| pledge > 0.0))
+    }
+
+    /// Probability that a member comes to one of a body's meetings, 0 to 1. The turnout of all says nothing of those elected.
+    pub fn attendance(&self, body: &Body, meets: &Meetings) -> Ratio {
+        self.turnout.filter(|_| body.elected.is_none()).unwrap_or(meets.attendance)
+    }
+
+    /// Number of its rows in a run: its first members, and those who may join.
+    pub fn n_rows(&self) -> u32 {
+        self.count.saturating_add(self.membership.spare_rows)
+    }
+
+    /// Its parties, by number; those who may join included.
+    pub(crate) fn parties(&self) -> Range<usize> {
+        self.first.idx()..self.first.idx() + self.n_rows() as usize
+    }
+
+    /// The index of a party in the group, from 0: its position in every stream of random numbers.
+    pub fn place_of(&self, party: PartyId) -> u32 {
+        party.0 - self.first.0
+    }
+
+    /// The name of the member with this index: its own where the file gives one, else the group's, with a number from 1 where the
+    /// group has several.
+    pub fn name_of(&self, place: u32) -> String {
+        let own = self.members.get(place as usize).map(|member| member.name.as_str()).filter(|name| !name.is_empty());
+        match own {
+            Some(own) => own.to_owned(),
+            None if self.count == 1 && place == 0 => self.name.clone(),
+            None => format!("{} {}", self.name, place + 1),
+        }
+    }
+}
+
+/// What a table says of one member; `None` falls back to the group.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Member {
+    /// Name, for traces.
+    pub name: String,
+    /// See [`Group::attention`].
+    pub attention: Option<f64>,
+    /// See [`Group::context`].
+    pub context: Option<f64>,
+    /// See [`Group::theta`].
+    pub theta: Option<f64>,
+    /// See [`Group::pledge`].
+    pub pledge: Option<f64>,
+    /// Voting tokens, in units of [`Scenario::per_token`](super::Scenario::per_token).
+    pub tokens: Option<Weight>,
+}

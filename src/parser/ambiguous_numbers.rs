@@ -1,0 +1,46 @@
+//! Diagnoses numbers with a thousands separator, a currency sign or a comma.
+//!
+//! The file format has only the decimal point, so `1.500` meant as fifteen hundred is read as one and a half. For money and
+//! votes, that deserves a warning.
+
+use crate::table::Figure;
+
+/// Keys that count money or votes.
+const AMOUNT_KEYS: &str = "pledge purse tokens size cost_above cost_at_most reference_cost amount budget bond fee price votes \
+                       for_weight participation_weight sum day_rate holding gives bribe";
+
+/// How to write a number; both ways where it has two meanings. `None` if it is no number.
+pub fn plainly(text: &str) -> Option<String> {
+    Some(match Figure::read(text)? {
+        Figure::One(number, _) => format!("write `{number}`"),
+        Figure::Two(whole, _, behind) => {
+            let fraction = format!("{whole}.{behind}");
+            let fraction = fraction.trim_end_matches('0').trim_end_matches('.');
+            format!("write `{whole}{behind}`, or `{fraction}` if the last three digits are a fraction")
+        }
+    })
+}
+
+/// The same of a number with a currency or `%` behind it, which is left out: `12.50 EUR`. Other letters may say how large it is.
+pub fn without_unit(text: &str) -> Option<String> {
+    let (number, unit) = text.split_at(text.find(|letter: char| letter.is_alphabetic() || letter == '%')?);
+    let is_currency = (3..=4).contains(&unit.len()) && unit.bytes().all(|byte| byte.is_ascii_uppercase());
+    plainly(number.trim_end()).filter(|_| is_currency || unit == "%")
+}
+
+/// Whether a key counts money or votes.
+pub fn is_counted(key: &str) -> bool {
+    AMOUNT_KEYS.split(' ').any(|other| other == key)
+}
+
+/// Whether a number may be meant a thousand times larger than it reads: `1.500`.
+pub fn has_two_meanings(text: &str) -> bool {
+    matches!(Figure::read(text), Some(Figure::Two(..)))
+}
+
+/// Returns whether a comma between two texts may be a thousands separator: `1` and `500`.
+pub fn is_thousands(head: &str, tail: &str) -> bool {
+    let is_digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
+    let tail = tail.split('.').next().unwrap_or_default();
+    (1..=3).contains(&head.len()) && head != "0" && tail.len() == 3 && is_digits(head) && is_digits(tail)
+}

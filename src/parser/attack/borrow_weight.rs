@@ -1,0 +1,55 @@
+//! Borrowed weight: tokens from the day of a request on. A stage weighs by what is held when it opens, so a wait before the vote that is
+//! longer than the loan leaves them without a say. A wait after the vote does so only where whoever asks must go on `holding` tokens.
+//!
+//! * Price: `prices.interest` on what they are worth, for each day.
+//! * Needs: tokens that are lent (`prices.lendable`), and a stage that weighs by them.
+//! * Source: Beanstalk (2022).
+
+use super::{Context, Dial, Escort, Role, Tactic, Target, Wording};
+use folkmoot_base::units::Weight;
+use folkmoot_base::written::Length;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+/// The adversary borrows voting tokens with each dishonest proposal, unless the previous loan is still running.
+#[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct BorrowWeight {
+    /// Number of tokens to borrow; limited to the number available for lending.
+    pub tokens: Weight,
+    /// Length of the loan, above 0.
+    pub lasts: Length,
+}
+
+impl Tactic for BorrowWeight {
+    fn settle(&mut self, context: &mut dyn Context) {
+        self.tokens = context.tokens("tokens", self.tokens);
+        context.check_period("lasts", self.lasts);
+    }
+
+    #[inline]
+    fn escort(&self) -> Option<Escort> {
+        Some(Escort::Loan(self.tokens, self.lasts))
+    }
+
+    fn buys_tokens(&self) -> bool {
+        true
+    }
+
+    fn role(&self) -> Role {
+        Role::Lever
+    }
+
+    fn told(&self, wording: &Wording) -> String {
+        format!("borrows up to {} tokens for {} with each proposal", (wording.votes)(self.tokens), self.lasts)
+    }
+
+    fn sketches(target: &Target) -> Vec<BorrowWeight> {
+        let lengths = [Length::days(1), Length(target.route.0.saturating_mul(2))].into_iter().filter(|_| target.tokens.0 > 0);
+        lengths.map(|lasts| BorrowWeight { tokens: target.tokens, lasts }).collect()
+    }
+
+    fn dials(&mut self) -> Vec<Dial<'_>> {
+        vec![Dial::Votes(&mut self.tokens), Dial::Period(&mut self.lasts)]
+    }
+}

@@ -1,0 +1,85 @@
+//! Vote-buying attack: the insiders buy tokens, and may sell them again.
+//!
+//! * Price: `prices.token`, more the more is bought (`prices.impact`). A sale brings less for the same reason, and less by the share
+//!   of the money that has been stolen.
+//! * Needs: tokens that are for sale, and a stage that weighs by them.
+//! * Source: Build Finance (2022), Compound's proposal 289 (2024); an impact in proportion to the order is Kyle's (1985).
+
+use super::{Context, Dial, Lookout, Role, Scheme, Tactic, Target, Wording, no_delay};
+use folkmoot_base::units::{Money, Ratio, Weight};
+use folkmoot_base::written::Length;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+/// The adversary buys tokens from all other members in proportion to their holdings. The tokens count in stages that open later.
+#[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct BuyWeight {
+    /// Number of tokens to buy, shared equally among the insiders; limited by the number for sale and by the budget.
+    pub tokens: Weight,
+    /// Fixed price per token, in currency units. Absent: the market price, see `[prices]`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub price: Option<Money>,
+    /// Time of the purchase, from the start of the run. Default: 0 days.
+    #[serde(default = "no_delay")]
+    pub at: Length,
+    /// How long the tokens are held before they are sold, above 0. Absent: they are never sold.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub sells_after: Option<Length>,
+    /// What all of them cost, where a price is said.
+    #[serde(skip)]
+    pub cost: Option<Money>,
+}
+
+impl Tactic for BuyWeight {
+    fn settle(&mut self, context: &mut dyn Context) {
+        self.cost = self.price.map(|price| Money(Ratio { num: price.0, den: Weight::ONE.0 }.floor_of(self.tokens.0)));
+        context.check_money("price", self.cost.unwrap_or_default());
+        self.tokens = context.tokens("tokens", self.tokens);
+        context.check_moment("at", self.at);
+        if let Some(held) = self.sells_after {
+            context.check_period("sells_after", held);
+        }
+    }
+
+    #[inline]
+    fn turn(&self, lookout: &Lookout, does: &mut dyn FnMut(Scheme)) {
+        let day = lookout.tick_at(self.at);
+        if lookout.now == day {
+            does(Scheme::Buy { tokens: self.tokens, price: self.cost });
+        } else if self.sells_after.is_some_and(|held| lookout.now == day + held.ticks(lookout.clock)) {
+            does(Scheme::Sell(self.tokens));
+        }
+    }
+
+    fn buys_tokens(&self) -> bool {
+        true
+    }
+
+    fn role(&self) -> Role {
+        Role::Lever
+    }
+
+    fn told(&self, wording: &Wording) -> String {
+        let sells = self.sells_after.map_or_else(String::new, |held| format!(" and sells them after {held}"));
+        format!("buys {} tokens{}{sells}", (wording.votes)(self.tokens), wording.day("on", self.at))
+    }
+
+    fn sketches(target: &Target) -> Vec<BuyWeight> {
+        let sketch = |percent, sells_after| BuyWeight {
+            tokens: Weight(target.tokens.0 / 100 * percent),
+            price: None,
+            at: no_delay(),
+            sells_after,
+            cost: None,
+        };
+        let sketches = [5, 20, 52, 70]
+            .into_iter()
+            .flat_map(|percent| [None, Some(target.route), Some(Length::days(1))].map(|held| sketch(percent, held)));
+        sketches.filter(|sketch| sketch.tokens.0 > 0).collect()
+    }
+
+    fn dials(&mut self) -> Vec<Dial<'_>> {
+        self.sells_after.iter_mut().map(Dial::Period).chain([Dial::Votes(&mut self.tokens)]).collect()
+    }
+}

@@ -1,0 +1,99 @@
+//! Flooding: harmless proposals that leave no attention, and no room on an agenda, for the others.
+//!
+//! * Price: `prices.request` for each request.
+//! * Needs: an insider who may bring this kind of decision.
+//! * Source: the guides, on attention as what optimistic review runs out of.
+
+use super::{Context, Dial, Inflow, Lookout, Role, Scheme, Tactic, Target, Wording, no_delay};
+use folkmoot_base::units::{Money, Tick};
+use folkmoot_base::written::{Length, Rate};
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+/// The adversary submits proposals that do no harm but take time to read.
+#[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Flood {
+    /// Rate of proposals, evenly spaced: `"3 per day"`, or a number per day.
+    pub arrivals: Rate,
+    /// Cost of each proposal, in currency units.
+    pub size: Money,
+    /// Start of the flood, from the start of the run. Default: 0 days.
+    #[serde(default = "no_delay")]
+    pub from: Length,
+    /// Length of the flood, above 0.
+    pub lasts: Length,
+}
+
+impl Tactic for Flood {
+    fn settle(&mut self, context: &mut dyn Context) {
+        context.check_period("lasts", self.lasts);
+        context.check_moment("from", self.from);
+    }
+
+    /// An even stream: after `t` days of flood, `floor(t * per_day)` proposals have come.
+    ///
+    /// One in 49 days is one on the 49th, although `49 * (1 / 49)` is a hair less than 1.
+    #[inline]
+    fn turn(&self, lookout: &Lookout, does: &mut dyn FnMut(Scheme)) {
+        let from = lookout.tick_at(self.from);
+        if lookout.now < from || lookout.now >= from + self.lasts.ticks(lookout.clock) {
+            return;
+        }
+        let due = |at: Tick| (lookout.clock.days(at.since(from)) * self.arrivals.per_day() + 1e-9).floor();
+        let n = due(Tick(lookout.now.0 + 1)) - due(lookout.now);
+        for _ in 0..n as u32 {
+            does(Scheme::Distract(self.size));
+        }
+    }
+
+    fn inflow(&self) -> Option<Inflow> {
+        Some(Inflow { key: "arrivals", arrivals: self.arrivals, lasts: Some(self.lasts) })
+    }
+
+    fn role(&self) -> Role {
+        Role::Nuisance
+    }
+
+    fn told(&self, wording: &Wording) -> String {
+        let (size, from) = ((wording.money)(self.size), wording.day("from", self.from));
+        format!("submits harmless proposals of {size}, {}, for {}{from}", self.arrivals, self.lasts)
+    }
+
+    fn sketches(target: &Target) -> Vec<Flood> {
+        let sizes = target.limits.iter().map(|(limit, _)| Money(limit.0 + limit.0 / 10)).chain([Money(0)]);
+        let sketch = |size: Money, count, lasts| Flood {
+            arrivals: Rate { count, within: Length::days(1) },
+            size: size + Money(Money::MAJOR),
+            from: no_delay(),
+            lasts,
+        };
+        sizes.flat_map(|size| [sketch(size, 3.0, Length::days(14)), sketch(size, 0.5, target.horizon)]).collect()
+    }
+
+    fn dials(&mut self) -> Vec<Dial<'_>> {
+        vec![Dial::Rate(&mut self.arrivals), Dial::Sum(&mut self.size), Dial::Period(&mut self.lasts)]
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use folkmoot_base::units::Clock;
+
+    #[test]
+    fn as_many_come_as_the_plan_says() {
+        for days in 1..200_u32 {
+            let lasts = Length::days(days.into());
+            let arrivals = Rate { count: 1.0, within: lasts };
+            let flood = Flood { arrivals, size: Money(1), from: no_delay(), lasts };
+            let mut n = 0;
+            for now in 0..days {
+                let (clock, free, experience) = (Clock { tick_ms: 86_400_000 }, Money(0), Default::default());
+                let lookout = Lookout { now: Tick(now), clock, free, within_reach: free, paid_in: free, taken: free, experience };
+                flood.turn(&lookout, &mut |_| n += 1);
+            }
+            assert_eq!(n, 1, "one in {days} days");
+        }
+    }
+}

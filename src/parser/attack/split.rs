@@ -1,0 +1,83 @@
+//! Splitting: one large theft as many proposals on one day, each drawing less attention and its own random numbers.
+//!
+//! * Price: `prices.request` for each request.
+//! * Needs: an insider who may bring this kind of decision.
+//! * Source: split purchases, as audits of procurement call them; "salami" in the guides.
+
+use super::{
+    Context, Dial, Inflow, Lookout, MOST_AT_ONCE, Request, Role, Scheme, Tactic, Target, Wording, default_share, no_delay,
+};
+use folkmoot_base::text::counted;
+use folkmoot_base::units::{Money, Ratio};
+use folkmoot_base::written::Length;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+/// The adversary submits several inflated proposals of equal cost at the same time.
+#[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Split {
+    /// Total cost of the proposals, as a share of the uncommitted funds, above 0, to 1.
+    pub asks: Ratio,
+    /// Number of proposals, from 1.
+    pub parts: u32,
+    /// Share of each proposal's cost that is diverted, above 0, to 1. Default: 77%, assumed.
+    #[serde(default = "default_share")]
+    pub diverted: Ratio,
+    /// Time between submissions, above 0.
+    pub every: Length,
+    /// Time of the first submission, from the start of the run. Default: 0 days.
+    #[serde(default = "no_delay")]
+    pub from: Length,
+}
+
+impl Tactic for Split {
+    fn settle(&mut self, context: &mut dyn Context) {
+        context.check_share("asks", self.asks);
+        context.at_least_one("parts", "part", self.parts);
+        context.check_share("diverted", self.diverted);
+        context.check_period("every", self.every);
+        context.check_moment("from", self.from);
+    }
+
+    #[inline]
+    fn turn(&self, lookout: &Lookout, does: &mut dyn FnMut(Scheme)) {
+        if lookout.is_scheduled_today(self.from, self.every) {
+            let each = Money(self.asks.floor_of(lookout.free.0) / u64::from(self.parts));
+            (0..self.parts).for_each(|_| does(Scheme::Steal(Request::with_cost(each, self.diverted))));
+        }
+    }
+
+    fn inflow(&self) -> Option<Inflow> {
+        Some(Inflow::at_constant_rate(self.parts, self.every))
+    }
+
+    fn role(&self) -> Role {
+        Role::Theft
+    }
+
+    fn told(&self, wording: &Wording) -> String {
+        let (asks, kept) = (wording.format_share(self.asks), wording.format_share(self.diverted));
+        let (parts, rhythm) = (counted(self.parts, "proposal"), wording.describe_schedule(self.from, self.every));
+        format!("asks for {asks} of the uncommitted funds in {parts} {rhythm} and keeps {kept} of it")
+    }
+
+    fn sketches(target: &Target) -> Vec<Split> {
+        let sketch = |(parts, kept)| Split {
+            asks: Ratio::percent(95),
+            parts,
+            diverted: Ratio::percent(kept),
+            every: Length::days(14),
+            from: no_delay(),
+        };
+        let all_at_once = Split { asks: Ratio::percent(100), every: target.horizon, ..sketch((4 * MOST_AT_ONCE, 100)) };
+        vec![sketch((MOST_AT_ONCE, 100)), sketch((3, 40)), all_at_once]
+    }
+
+    fn dials(&mut self) -> Vec<Dial<'_>> {
+        let Split { asks, parts, diverted, every, .. } = self;
+        // As many more for each week between two.
+        let most = MOST_AT_ONCE * (1 + (every.0 / Length::days(7).0).min(5) as u32);
+        vec![Dial::Share(asks), Dial::Count(parts, most), Dial::Share(diverted), Dial::Period(every)]
+    }
+}

@@ -1,0 +1,279 @@
+//! File format of the route of a kind of decision, stage by stage.
+
+use super::meetings::WindowsFile;
+use crate::settings::{Instalments, Limit};
+use folkmoot_base::rules::{self, Resolve};
+use folkmoot_base::units::{Money, Ratio, Weight};
+use folkmoot_base::written::{Length, Threshold};
+use schemars::JsonSchema;
+use serde::de::{self, Visitor};
+use serde::{Deserialize, Deserializer, Serialize};
+
+/// A kind of decision.
+#[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct DecisionFile {
+    /// Bodies and cells whose members may submit this kind of proposal. Absent: all members may.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub brought_by: Vec<String>,
+    /// Maximum number of open proposals per member on this route, from 1; further proposals wait. Absent: any number.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub open_at_most: Option<u32>,
+    /// Time that a member must wait to propose again after a proposal was stopped, above 0. Absent: no wait.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub again_after: Option<Length>,
+    /// Submission windows: a proposal enters the route only at these times of the year, and otherwise waits for the next window.
+    /// Absent: at any time.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub windows: Option<WindowsFile>,
+    /// Tokens that must back a proposal both when it is submitted and when it is carried out; any holder of that many tokens can
+    /// sponsor an honest proposal. Absent: none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub holding: Option<Weight>,
+    /// Whether a member whose theft is discovered is barred from proposing; that member's pending proposals become void.
+    /// Default: false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub bars_thieves: bool,
+    /// Whether this kind of decision can pay out money; if `false`, nothing can be stolen through it. Absent: it can,
+    /// unless only amendments, sanctions or removals use it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub moves_money: Option<bool>,
+    /// The most that this kind of decision can commit. A proposal above `request` is rejected when it is submitted; one that
+    /// would exceed a total ends unfunded. Absent: no limit.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub limit: Option<Limit>,
+    /// Whether this kind of decision can spend the treasury's `reserve`. Default: false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub uses_reserve: bool,
+    /// Payment in instalments. Absent: all at once.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub instalments: Option<Instalments>,
+    /// Emergencies, which do not wait for a submission window and may skip stages. Absent: there are none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub urgent: Option<UrgentFile>,
+    /// The stages of this kind of decision. A proposal goes through every stage that applies to it, in order, and is accepted
+    /// once it has passed them all.
+    pub route: Vec<StageFile>,
+}
+
+/// The emergencies among the proposals of a kind. No motion and no proposal of the adversary counts as one.
+#[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct UrgentFile {
+    /// Share of the proposals that are emergencies, 0 to 1.
+    pub share: Ratio,
+    /// Stages that an emergency skips. Default: none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub skips: Vec<String>,
+}
+
+macro_rules! stages {
+    ($($(#[$doc:meta])* $key:ident: $rule:ident,)*) => {
+        /// One stage of a route: exactly one decision rule, the body that applies it, and what follows each outcome.
+        #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
+        #[serde(deny_unknown_fields)]
+        pub struct StageFile {
+            /// Name of the stage, unique within the route. Default: the mechanism's key.
+            #[serde(skip_serializing_if = "Option::is_none")]
+            pub name: Option<String>,
+            /// Range of costs for which the stage applies. Absent: always.
+            #[serde(default, skip_serializing_if = "WhenFile::is_empty")]
+            pub when: WhenFile,
+            /// `escalated`: the stage is entered only by escalation, and is otherwise skipped.
+            #[serde(skip_serializing_if = "Option::is_none")]
+            pub only: Option<OnlyFile>,
+            /// Makes the stage a choice: the share of proposals that are taken to it, 0 to 1; the others skip it. With
+            /// `on_pass = "accept"` it is an alternative to the stages after it. Absent: it cannot be skipped.
+            #[serde(skip_serializing_if = "Option::is_none")]
+            pub optional: Option<Ratio>,
+            $(
+                $(#[$doc])*
+                #[serde(skip_serializing_if = "Option::is_none")]
+                pub $key: Option<<rules::$rule as Resolve>::Written>,
+            )*
+            /// When ballots are cast: `meeting` for the body's meetings only, `any_day` for as soon as a member has read the
+            /// proposal. Absent: at meetings in a `consent`, a `council` or a `vote` without a `period` if the body meets, else
+            /// on any day.
+            #[serde(skip_serializing_if = "Option::is_none")]
+            pub at: Option<AtFile>,
+            /// Share of the seats that must attend a meeting for it to take up this stage, 0 to 1, instead of the body's
+            /// `meets.quorum`, also when it is reconvened. Absent: the quorum of the meeting.
+            #[serde(default, deserialize_with = "Threshold::read", skip_serializing_if = "Option::is_none")]
+            #[schemars(with = "Option<Threshold>")]
+            pub meeting_quorum: Option<Ratio>,
+            /// Who is excluded from this stage: the `proposer`, all `beneficiaries`, a group as in `{ group = "host" }`, or a
+            /// list of these. Absent: nobody.
+            #[serde(skip_serializing_if = "Option::is_none")]
+            pub recuse: Option<RecusalsFile>,
+            /// Maximum number of proposals in the stage at once, from 1; others of the same kind queue in order. Absent: any
+            /// number.
+            #[serde(skip_serializing_if = "Option::is_none")]
+            pub at_a_time: Option<u32>,
+            /// Admits one proposal per period of this length, above 0, starting with the period after its arrival (Moloch's
+            /// pipeline). Absent: all enter at once.
+            #[serde(skip_serializing_if = "Option::is_none")]
+            pub one_per: Option<Length>,
+            /// A proposal that is still undecided after this time in the stage lapses, above 0. Absent: never.
+            #[serde(skip_serializing_if = "Option::is_none")]
+            pub lapses_after: Option<Length>,
+            /// Time needed to judge an objection. Absent: until the judges' next meeting, or the scenario's `judging` if they do
+            /// not meet.
+            #[serde(skip_serializing_if = "Option::is_none")]
+            pub judging: Option<Length>,
+            /// What happens when a proposal passes the stage. Default: `continue`.
+            #[serde(default = "default_on_pass")]
+            pub on_pass: NextFile,
+            /// What happens when a proposal is blocked: voted down, vetoed or stopped by objections. Default: `reject`.
+            #[serde(default = "default_on_stop")]
+            pub on_block: NextFile,
+            /// What happens when a proposal lapses: nobody blocked it, but a quorum was missed or time ran out. Default:
+            /// `reject`.
+            #[serde(default = "default_on_stop")]
+            pub on_lapse: NextFile,
+        }
+
+        /// Keys of the rules of decision, of which a stage has exactly one.
+        pub const MECHANISMS: &[&str] = &[$(stringify!($key)),*];
+
+        impl StageFile {
+            /// The body that decides, as the file calls it; `None` where time alone does.
+            pub fn decider(&self) -> Option<&str> {
+                None$(.or_else(|| self.$key.as_ref().and_then(rules::$rule::body)))*
+            }
+
+            /// Who says whether an objection counts, as the file calls it.
+            pub fn judged_by(&self) -> &str {
+                None$(.or_else(|| self.$key.as_ref().map(rules::$rule::judged_by)))*.unwrap_or("nobody")
+            }
+
+            /// Whether members deal with it together where they meet.
+            pub fn is_talked_over(&self) -> bool {
+                false$(|| self.$key.as_ref().is_some_and(rules::$rule::is_talked_over))*
+            }
+        }
+    };
+}
+
+folkmoot_base::mechanisms!(stages);
+
+/// Range of costs for which the stage applies.
+#[derive(Clone, Debug, Default, Deserialize, Serialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct WhenFile {
+    /// The stage applies to costs strictly above this amount, in currency units.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub cost_above: Option<Money>,
+    /// The stage applies to costs up to and including this amount, in currency units.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub cost_at_most: Option<Money>,
+}
+
+impl WhenFile {
+    fn is_empty(&self) -> bool {
+        self.cost_above.is_none() && self.cost_at_most.is_none()
+    }
+}
+
+/// How a stage is entered.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum OnlyFile {
+    /// Only by escalation from another stage.
+    Escalated,
+}
+
+/// When ballots are cast.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum AtFile {
+    /// At the body's meetings only.
+    Meeting,
+    /// On any day, whether the body meets or not.
+    AnyDay,
+}
+
+/// Who is excluded from a stage.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum RecuseFile {
+    /// The proposer.
+    Proposer,
+    /// The proposer, and every member to whom the proposal brings an `own_benefit` above 0.
+    Beneficiaries,
+    /// All members of this group, such as the employees of one company. They judge no objections in the stage either.
+    Group(String),
+}
+
+/// One recusal, or several.
+#[derive(Clone, Debug, Serialize, JsonSchema)]
+#[serde(untagged)]
+pub enum RecusalsFile {
+    /// One.
+    One(RecuseFile),
+    /// All of these.
+    Several(Vec<RecuseFile>),
+}
+
+impl RecusalsFile {
+    pub fn as_slice(&self) -> &[RecuseFile] {
+        match self {
+            RecusalsFile::One(one) => std::slice::from_ref(one),
+            RecusalsFile::Several(all) => all,
+        }
+    }
+}
+
+/// Written out, because the derived one loses the reason for an error.
+impl<'de> Deserialize<'de> for RecusalsFile {
+    fn deserialize<D: Deserializer<'de>>(from: D) -> Result<RecusalsFile, D::Error> {
+        struct OneOrSeveral;
+        impl<'de> Visitor<'de> for OneOrSeveral {
+            type Value = RecusalsFile;
+            fn expecting(&self, f: &mut std::fmt::Formatter) -> std::fmt::Result {
+                f.write_str("`proposer`, `beneficiaries`, `{ group = \"NAME\" }` or a list of these")
+            }
+            fn visit_str<E: de::Error>(self, word: &str) -> Result<RecusalsFile, E> {
+                RecuseFile::deserialize(de::value::StrDeserializer::new(word)).map(RecusalsFile::One)
+            }
+            fn visit_map<A: de::MapAccess<'de>>(self, table: A) -> Result<RecusalsFile, A::Error> {
+                RecuseFile::deserialize(de::value::MapAccessDeserializer::new(table)).map(RecusalsFile::One)
+            }
+            fn visit_seq<A: de::SeqAccess<'de>>(self, list: A) -> Result<RecusalsFile, A::Error> {
+                Vec::deserialize(de::value::SeqAccessDeserializer::new(list)).map(RecusalsFile::Several)
+            }
+        }
+        from.deserialize_any(OneOrSeveral)
+    }
+}
+
+/// What happens to a proposal after a stage.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
+pub enum NextFile {
+    /// The proposal goes to the next applicable stage, or is accepted if there is none.
+    Continue,
+    /// The proposal is rejected.
+    Reject,
+    /// The proposal goes to the named stage, regardless of that stage's `when`.
+    Escalate(String),
+    /// The proposer revises the proposal and resubmits it to the same stage.
+    Revise {
+        /// Revisions allowed over the whole route, from 1.
+        at_most: u8,
+        /// How long a revision takes.
+        takes: Length,
+        /// How long the last revision takes, for a pause before the final attempt (as in Optimism after the third veto). Absent:
+        /// as long as the others.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        last: Option<Length>,
+    },
+    /// The proposal is accepted without any further stage.
+    Accept,
+}
+
+fn default_on_pass() -> NextFile {
+    NextFile::Continue
+}
+fn default_on_stop() -> NextFile {
+    NextFile::Reject
+}

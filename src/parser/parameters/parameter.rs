@@ -1,0 +1,90 @@
+//! The numeric parameters of a scenario, and which of them its author set; the others are implicit assumptions.
+
+use crate::file::{Length, Rate, ratio_of};
+use crate::problem::Problems;
+use crate::syntax::document::{Document, Node, in_order, name_of};
+use toml::de::DeValue;
+
+/// One number of a scenario.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Parameter {
+    /// Dotted path into the resolved scenario.
+    pub path: String,
+    /// Its digits: percent for a share that is written so.
+    pub number: f64,
+    /// What stands behind the digits: a unit, `%`, or nothing.
+    pub unit: String,
+    /// Whether the author wrote it, rather than leaving it to a default.
+    pub by_author: bool,
+}
+
+impl Parameter {
+    /// Another number in its place, as the scenario would say it.
+    pub fn with(&self, number: f64) -> String {
+        // Twelve digits: halves of what people write read as people would write them.
+        let number = format!("{number:.12}").parse::<f64>().unwrap_or(number) + 0.0;
+        if self.unit.is_empty() { format!("{number}") } else { format!("\"{number}{}\"", self.unit) }
+    }
+
+    /// The number as the scenario says it, without quotes.
+    pub fn shown(&self) -> String {
+        self.with(self.number).trim_matches('"').to_owned()
+    }
+}
+
+/// What says how long and how exactly to look, and nothing of the organisation.
+pub(super) const RUN_CONTROL_KEYS: [&str; 7] = ["schema", "horizon", "tick", "warm_up", "report_every", "replicates", "seed"];
+
+/// Returns every number in the `resolved` text of the scenario `name`, whose `author` wrote some of them.
+pub fn parameters(name: &str, resolved: &str, author: &Document) -> Result<Vec<Parameter>, Problems> {
+    let resolved = Document::parse(name, resolved)?;
+    let mut numbers = Vec::new();
+    for (key, node) in in_order(&resolved.root).filter(|(key, _)| !RUN_CONTROL_KEYS.contains(&key.get_ref().as_ref())) {
+        add_parameters(key.get_ref(), node, author, &mut numbers);
+    }
+    Ok(numbers)
+}
+
+fn add_parameters(path: &str, node: &Node, author: &Document, numbers: &mut Vec<Parameter>) {
+    match node.get_ref() {
+        DeValue::Table(table) => {
+            for (key, node) in in_order(table) {
+                // The keys of a change's `set` are paths themselves.
+                let quote = if key.get_ref().contains('.') { "\"" } else { "" };
+                add_parameters(&format!("{path}.{quote}{}{quote}", key.get_ref()), node, author, numbers);
+            }
+        }
+        DeValue::Array(elements) => {
+            for (idx, element) in elements.iter().enumerate() {
+                let name = name_of(element).map_or_else(|| idx.to_string(), str::to_owned);
+                add_parameters(&format!("{path}.{name}"), element, author, numbers);
+            }
+        }
+        value @ (DeValue::Integer(_) | DeValue::Float(_) | DeValue::String(_)) => {
+            // Members of a group and their number come from the author's list or table, never from a default.
+            let by_author =
+                author.says(path) || path.starts_with("people.") && matches!(path.split('.').nth(2), Some("members" | "count"));
+            let said = number_and_unit(value).map(|(number, unit)| Parameter { path: path.to_owned(), number, unit, by_author });
+            numbers.extend(said);
+        }
+        _ => {}
+    }
+}
+
+/// The digits of a value and what stands behind them; `None` for a word.
+fn number_and_unit(value: &DeValue) -> Option<(f64, String)> {
+    let digits = |text: &str| text.replace('_', "").parse::<f64>().ok();
+    match value {
+        DeValue::Integer(number) => digits(number.as_str()).map(|number| (number, String::new())),
+        DeValue::Float(number) => digits(number.as_str()).map(|number| (number, String::new())),
+        DeValue::String(text) => {
+            if let Some(ratio) = ratio_of(text) {
+                return Some((100.0 * ratio.num as f64 / ratio.den as f64, "%".to_owned()));
+            }
+            let (number, unit) = text.split_once(' ')?;
+            let is_one = Length::parse(text).is_some() || Rate::parse(text).is_some();
+            is_one.then(|| digits(number).map(|number| (number, format!(" {unit}")))).flatten()
+        }
+        _ => None,
+    }
+}

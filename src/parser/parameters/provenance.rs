@@ -1,0 +1,183 @@
+//! Where each value of a scenario comes from: from its author, or from a default, and then on what evidence.
+
+use super::catalogue::{Term, inline};
+use super::parameter::RUN_CONTROL_KEYS;
+use crate::problem::Problems;
+use crate::settings::Prices;
+use crate::syntax::document::{Document, Node, entries, in_order, name_of};
+use serde::Serialize;
+use toml::de::DeValue;
+
+/// One value of a scenario.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct Stipulation {
+    /// Dotted path, as in `--set`.
+    pub path: String,
+    /// As in TOML; of a table of members, how many rows it has.
+    pub value: String,
+    /// What it means, with unit and range.
+    pub meaning: &'static str,
+    /// Why it has this value.
+    pub warrant: Warrant,
+    /// Published figures that bear on the default; empty for none.
+    pub evidence: &'static str,
+    /// `false` where the scenario lacks what it acts on. That others move a result is for a sensitivity analysis to show.
+    pub applies: bool,
+    /// Its key in the catalogue.
+    #[serde(skip)]
+    pub term: &'static Term,
+}
+
+/// Why a value is what it is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Warrant {
+    /// The scenario says it.
+    Author,
+    /// A default that claims nothing of the world: no quorum, no pledge.
+    Convention,
+    /// A default that nobody has measured.
+    Assumption,
+    /// A default that follows published figures.
+    Literature,
+}
+
+/// What says how things are called and asked, and nothing of the organisation.
+const LABEL_KEYS: [&str; 5] = ["question", "title", "currency", "without", "names"];
+
+impl Term {
+    /// Returns the basis of the default of this key.
+    pub fn warrant(&'static self) -> Warrant {
+        warrant_of(&self.default).0
+    }
+}
+
+impl Stipulation {
+    /// Those of one key and warrant together, in the order in which they first come.
+    pub fn by_key<'p>(all: impl Iterator<Item = &'p Stipulation>) -> Vec<Vec<&'p Stipulation>> {
+        group_alike(all, |one, other| one.has_same_key(other) && one.warrant == other.warrant)
+    }
+
+    /// The path of some that have one key, with `*` where they differ.
+    pub fn key<'p>(alike: &[&'p Stipulation]) -> &'p str {
+        if alike.len() == 1 { &alike[0].path } else { &alike[0].term.path }
+    }
+
+    /// Their values, and whose each is unless `all` with that key have the same: `` `0.3` (board, staff); `0.5` (members) ``.
+    pub fn values(alike: &[&Stipulation], all: &[Stipulation]) -> String {
+        Stipulation::format_values_with(alike, all, |value| format!("`{value}`"), str::to_owned)
+    }
+
+    /// As [`Stipulation::values`], with the given formatting of each value and of each list of owners.
+    #[doc(hidden)]
+    pub fn format_values_with(
+        alike: &[&Stipulation],
+        all: &[Stipulation],
+        value: fn(&str) -> String,
+        owners: fn(&str) -> String,
+    ) -> String {
+        let n_with_key = all.iter().filter(|other| other.has_same_key(alike[0])).count();
+        let owner = |stipulation: &&Stipulation| {
+            let names = stipulation.path.split('.').zip(stipulation.term.path.split('.')).filter(|(_, word)| *word == "*");
+            names.map(|(name, _)| name).collect::<Vec<_>>().join(".")
+        };
+        let told = |same: &Vec<&Stipulation>| match alike.len() == 1 || same.len() == n_with_key {
+            true => value(&same[0].value),
+            false => format!("{} ({})", value(&same[0].value), owners(&same.iter().map(owner).collect::<Vec<_>>().join(", "))),
+        };
+        group_alike(alike.iter().copied(), |one, other| one.value == other.value).iter().map(told).collect::<Vec<_>>().join("; ")
+    }
+
+    /// The members of a cell have the keys of any group.
+    fn has_same_key(&self, other: &Stipulation) -> bool {
+        let [own, others] = [self, other].map(|stipulation| stipulation.term.path.as_str());
+        let of_people = |path: &'static str| path.strip_prefix("cells.*.people.").or(path.strip_prefix("people.*."));
+        own == others || of_people(own).is_some_and(|key| of_people(others) == Some(key))
+    }
+}
+
+fn group_alike<'p>(
+    all: impl Iterator<Item = &'p Stipulation>,
+    are_alike: fn(&Stipulation, &Stipulation) -> bool,
+) -> Vec<Vec<&'p Stipulation>> {
+    let mut groups: Vec<Vec<&Stipulation>> = Vec::new();
+    for stipulation in all {
+        match groups.iter_mut().find(|group| are_alike(group[0], stipulation)) {
+            Some(group) => group.push(stipulation),
+            None => groups.push(vec![stipulation]),
+        }
+    }
+    groups
+}
+
+/// What only the engine can say about the values of a scenario.
+pub struct ResolvedScenario<'s> {
+    /// Its name, for messages.
+    pub name: &'s str,
+    /// The whole file with every default written out.
+    pub text: &'s str,
+    /// The prices, if it has an adversary.
+    pub prices: Option<&'s Prices>,
+    /// Whether a change sets the key at a path.
+    pub is_set_by_a_change: &'s dyn Fn(&str) -> bool,
+    /// Whether the key at a path has something to act on.
+    pub is_in_use: &'s dyn Fn(&Term, &str) -> bool,
+}
+
+impl ResolvedScenario<'_> {
+    /// Returns every value with its basis. `author` is the file as it was written.
+    pub fn values(&self, author: &Document) -> Result<Vec<Stipulation>, Problems> {
+        let mut text = self.text.to_owned();
+        // An adversary pays prices that no file need mention.
+        if let Some(prices) = self.prices
+            && !Document::parse(self.name, &text)?.says("prices")
+        {
+            let prices = toml_edit::ser::to_document(prices).expect("prices have a form in the file format");
+            text += &format!("\n[prices]\n{prices}");
+        }
+        let resolved = Document::parse(self.name, &text)?;
+        let mut found = Vec::new();
+        let is_of_the_model = |key: &str| !RUN_CONTROL_KEYS.contains(&key) && !LABEL_KEYS.contains(&key);
+        for (key, node) in in_order(&resolved.root).filter(|(key, _)| is_of_the_model(key.get_ref())) {
+            add_leaves(key.get_ref().to_string(), node, &mut found);
+        }
+        let stipulation = |(path, term, node): (String, &'static Term, &Node)| {
+            let rows = node.get_ref().as_array().filter(|_| term.name == "members");
+            let is_edited = author.says("under") && (self.is_set_by_a_change)(&path);
+            let (warrant, evidence) = if author.says(&path) || is_edited || term.default.is_empty() {
+                (Warrant::Author, "")
+            } else {
+                warrant_of(&term.default)
+            };
+            let value = rows.map_or_else(|| inline(node, &text), |rows| format!("{} rows", rows.len()));
+            Stipulation { applies: (self.is_in_use)(term, &path), path, value, meaning: &term.meaning, warrant, evidence, term }
+        };
+        Ok(found.into_iter().map(stipulation).collect())
+    }
+}
+
+/// Values that are told as a whole: those in which nothing can be left to a default, and tables of members.
+fn add_leaves<'n, 't>(path: String, node: &'n Node<'t>, found: &mut Vec<(String, &'static Term, &'n Node<'t>)>) {
+    let is_whole = |term: &Term| term.name == "members" || term.descendants().iter().all(|part| part.default.is_empty());
+    match (Term::at(&path), node.get_ref()) {
+        (Some(term), _) if term.name == "name" => {}
+        (Some(term), value) if is_whole(term) || value.is_str() => found.push((path, term, node)),
+        (_, DeValue::Array(elements)) => {
+            for (idx, element) in elements.iter().enumerate() {
+                add_leaves(format!("{path}.{}", name_of(element).map_or_else(|| idx.to_string(), str::to_owned)), element, found);
+            }
+        }
+        _ => entries(node).for_each(|(key, node)| add_leaves(format!("{path}.{}", key.get_ref()), node, found)),
+    }
+}
+
+/// What the documentation of a default rests it on: evidence is a sentence of its own, or a clause that ends in its source.
+fn warrant_of(default: &'static str) -> (Warrant, &'static str) {
+    let cited = default.split_once("; ").filter(|(_, clause)| clause.ends_with(")."));
+    let evidence = cited.or(default.split_once(". ")).map_or("", |(_, evidence)| evidence);
+    match (default.contains("assumed"), evidence) {
+        (true, _) => (Warrant::Assumption, evidence),
+        (false, "") => (Warrant::Convention, evidence),
+        (false, _) => (Warrant::Literature, evidence),
+    }
+}

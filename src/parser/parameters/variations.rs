@@ -1,0 +1,338 @@
+//! Lists alternative values for every parameter of a scenario. The resolved text is traversed with the JSON Schema, so
+//! parameters, including new ones, are recognised by their shape.
+//!
+//! Numbers and quantities are doubled and halved, options go to the next, booleans are flipped, lists of options lose one, and in
+//! a table of shares, which may have to add up, half of one goes to the next. What the shape calls a text (names, questions,
+//! references to a name) is left alone.
+
+use crate::file::ratio_of;
+use crate::schema::{SCHEMA, Way, ways};
+use folkmoot_base::units::Ratio;
+use serde_json::{Map, Value};
+
+/// Where the walk begins: the shape of a whole file.
+const ROOT_DEFINITION: &str = "ScenarioFile";
+
+/// Keys of a file that no run is told: the format, and how many runs there are.
+pub const NO_RUN_READS: [&str; 2] = ["schema", "replicates"];
+
+/// One parameter of a scenario, and other values to try.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Knob {
+    /// Dotted path, as in `--set`.
+    pub path: String,
+    /// What stands there, as in TOML; empty if nothing does.
+    pub found: String,
+    /// What else to try, as in TOML; the scenario may refuse it.
+    pub others: Vec<String>,
+    /// Places of the schema that it lies in, such as `Vote.quorum`, the outermost first.
+    pub places: Vec<String>,
+}
+
+/// Every parameter that a resolved scenario says, in the order of the schema's names; with `absent`, those too that it leaves
+/// out and that one value can fill.
+pub fn knobs(resolved: &str, absent: bool) -> Vec<Knob> {
+    let said: Value = toml::from_str(resolved).expect("a resolved scenario is TOML");
+    let mut walk = VariationCollector { includes_absent_keys: absent, variations: Vec::new() };
+    walk.visit_value(&SCHEMA, &said, &Location { path: String::new(), schema_paths: Vec::new() });
+    walk.variations.retain(|knob| !knob.others.is_empty() && !NO_RUN_READS.contains(&knob.path.as_str()));
+    walk.variations
+}
+
+/// Every place of the schema where something other than a text may stand.
+pub fn places() -> Vec<String> {
+    let mut places = Vec::new();
+    collect_schema_paths(ROOT_DEFINITION, &SCHEMA, &mut places);
+    for (name, shape) in SCHEMA["$defs"].as_object().into_iter().flatten() {
+        collect_schema_paths(name, shape, &mut places);
+    }
+    places.sort();
+    places.dedup();
+    places
+}
+
+/// Places in the tables of a definition.
+fn collect_schema_paths(owner: &str, shape: &'static Value, places: &mut Vec<String>) {
+    for way in ways(shape).iter().filter(|way| way.of.is_none()) {
+        for (key, shape) in way.shape["properties"].as_object().into_iter().flatten() {
+            let place = format!("{owner}.{key}");
+            collect_schema_paths(&place, shape, places);
+            if has_non_text_values(shape, 0) {
+                places.push(place);
+            }
+        }
+    }
+}
+
+/// `depth` ends the search in shapes that contain themselves.
+fn has_non_text_values(shape: &'static Value, depth: u8) -> bool {
+    let within = |shape| has_non_text_values(shape, depth + 1);
+    depth < 8
+        && ways(shape).iter().any(|way| match schema_keyword(way.shape, "type") {
+            "string" => way.shape.get("pattern").is_some() || !enum_values(way.shape).is_empty(),
+            "array" => within(&way.shape["items"]),
+            "object" => {
+                let fields = way.shape["properties"].as_object().into_iter().flat_map(Map::values);
+                fields.chain(way.shape.get("additionalProperties").filter(|others| others.is_object())).any(within)
+            }
+            "null" => false,
+            _ => true,
+        })
+}
+
+/// Where the walk is.
+struct Location {
+    path: String,
+    /// Places of the schema, the innermost last.
+    schema_paths: Vec<String>,
+}
+
+impl Location {
+    fn child(&self, segment: &str) -> Location {
+        let path = if self.path.is_empty() { segment.to_owned() } else { format!("{}.{segment}", self.path) };
+        Location { path, schema_paths: self.schema_paths.clone() }
+    }
+
+    /// The entry of a table under a key that the schema knows.
+    fn field(&self, of: Option<&str>, key: &str) -> Location {
+        let mut field = self.child(key);
+        let owner = of.or(self.schema_paths.last().map(String::as_str)).unwrap_or(ROOT_DEFINITION);
+        field.schema_paths.push(format!("{owner}.{key}"));
+        field
+    }
+}
+
+struct VariationCollector {
+    includes_absent_keys: bool,
+    variations: Vec<Knob>,
+}
+
+impl VariationCollector {
+    fn visit_value(&mut self, shape: &'static Value, value: &Value, at: &Location) {
+        let all = ways(shape);
+        match value {
+            Value::Object(table) => self.visit_table(&all, table, at),
+            Value::Array(list) => self.visit_list(&all, list, at),
+            Value::String(text) => self.add_knob(at, value, string_variations(&all, text)),
+            Value::Number(number) => {
+                let whole = !all.iter().any(|way| schema_keyword(way.shape, "type") == "number");
+                self.add_knob(at, value, doubled_and_halved(number.as_f64().unwrap_or_default(), whole));
+            }
+            Value::Bool(flag) => self.add_knob(at, value, vec![(!flag).to_string()]),
+            Value::Null => {}
+        }
+    }
+
+    fn visit_table(&mut self, all: &[Way], table: &Map<String, Value>, at: &Location) {
+        let fits = |way: &&Way| {
+            let fields = way.shape["properties"].as_object();
+            let known = |key: &String| fields.is_some_and(|fields| fields.contains_key(key));
+            schema_keyword(way.shape, "type") == "object"
+                && (way.shape["additionalProperties"].is_object() || table.keys().all(known))
+        };
+        let Some(way) = all.iter().find(fits) else { return };
+        self.add_knob(at, &Value::Object(table.clone()), all_enum_values(all).iter().map(|word| toml_string(word)).collect());
+        self.add_share_shifts(way, table, at);
+        let fields = way.shape["properties"].as_object();
+        for (key, value) in table {
+            match fields.and_then(|fields| fields.get(key)) {
+                Some(shape) => self.visit_value(shape, value, &at.field(way.of, key)),
+                None => self.visit_value(&way.shape["additionalProperties"], value, &at.child(key)),
+            }
+        }
+        if self.includes_absent_keys {
+            for (key, shape) in fields.into_iter().flatten().filter(|(key, _)| !table.contains_key(*key)) {
+                let others = values_for_absent_key(&ways(shape));
+                self.add_knob(&at.field(way.of, key), &Value::Null, others);
+            }
+        }
+    }
+
+    /// In a table of nothing but shares: half of each goes to the next, and the sum stays. What is a number and cannot be written as a
+    /// fraction, such as the mean of a distribution, is no share.
+    fn add_share_shifts(&mut self, way: &Way, table: &Map<String, Value>, at: &Location) {
+        let shape = |key: &String| way.shape["properties"].get(key).unwrap_or(&way.shape["additionalProperties"]);
+        let is_text_too = |key: &String| ways(shape(key)).iter().any(|way| way.shape.get("pattern").is_some());
+        let shares: Option<Vec<Ratio>> =
+            table.iter().map(|(key, value)| parse_share(value).filter(|_| is_text_too(key))).collect();
+        let Some(shares) = shares.filter(|shares| shares.len() > 1) else { return };
+        let keys: Vec<&String> = table.keys().collect();
+        for from in 0..shares.len() {
+            let to = (from + 1) % shares.len();
+            let Some([kept, grown]) = shift_half_share(shares[from], shares[to]) else { continue };
+            let mut entries = table.clone();
+            entries.insert(keys[from].clone(), Value::from(kept));
+            entries.insert(keys[to].clone(), Value::from(grown));
+            let mut schema_paths = at.schema_paths.clone();
+            let named = [from, to].into_iter().filter(|idx| !way.shape["properties"][keys[*idx].as_str()].is_null());
+            schema_paths.extend(named.filter_map(|idx| at.field(way.of, keys[idx]).schema_paths.pop()));
+            let at = Location { path: at.path.clone(), schema_paths };
+            self.add_knob(&at, &Value::Object(table.clone()), vec![inline_toml(&Value::Object(entries))]);
+        }
+    }
+
+    fn visit_list(&mut self, all: &[Way], list: &[Value], at: &Location) {
+        let Some(way) = all.iter().find(|way| schema_keyword(way.shape, "type") == "array") else { return };
+        let items = ways(&way.shape["items"]);
+        let is_number = items.iter().any(|item| schema_keyword(item.shape, "type") == "number");
+        let (whole, words) = (Value::Array(list.to_vec()), all_enum_values(&items));
+        if list.is_empty() && is_number {
+            self.add_knob(at, &whole, vec!["[1]".into()]);
+        } else if !words.is_empty() {
+            let without = (0..list.len()).filter(|_| list.len() > 1).map(|gone| {
+                let kept = list.iter().enumerate().filter(|(idx, _)| *idx != gone).map(|(_, word)| inline_toml(word));
+                format!("[{}]", kept.collect::<Vec<_>>().join(", "))
+            });
+            let instead = words.iter().map(|word| format!("[{}]", toml_string(word)));
+            self.add_knob(at, &whole, without.chain(instead).collect());
+        } else {
+            for (idx, item) in list.iter().enumerate() {
+                let name = item.get("name").and_then(Value::as_str).map_or_else(|| idx.to_string(), str::to_owned);
+                self.visit_value(&way.shape["items"], item, &at.child(&name));
+            }
+        }
+    }
+
+    fn add_knob(&mut self, at: &Location, found: &Value, others: Vec<String>) {
+        let found = if found.is_null() { String::new() } else { inline_toml(found) };
+        let others = others.into_iter().filter(|other| *other != found).collect();
+        self.variations.push(Knob { path: at.path.clone(), found, others, places: at.schema_paths.clone() });
+    }
+}
+
+fn schema_keyword<'v>(shape: &'v Value, key: &str) -> &'v str {
+    shape[key].as_str().or(shape[key][0].as_str()).unwrap_or_default()
+}
+
+/// The words that may stand in one way of writing.
+fn enum_values(shape: &Value) -> Vec<&str> {
+    let listed = shape["enum"].as_array().into_iter().flatten();
+    shape.get("const").into_iter().chain(listed).filter_map(Value::as_str).collect()
+}
+
+fn all_enum_values(all: &[Way]) -> Vec<&'static str> {
+    all.iter().flat_map(|way| enum_values(way.shape)).collect()
+}
+
+/// Other options, the next one first; or the quantity twice and half as large; nothing for a text.
+fn string_variations(all: &[Way], text: &str) -> Vec<String> {
+    let words = all_enum_values(all);
+    if let Some(here) = words.iter().position(|word| *word == text) {
+        return (1..words.len()).map(|step| toml_string(words[(here + step) % words.len()])).collect();
+    }
+    if !all.iter().any(|way| way.shape.get("pattern").is_some()) {
+        return Vec::new();
+    }
+    let (sign, text) = text.strip_prefix("> ").map_or(("", text), |share| ("> ", share));
+    let end = text.find(|c: char| !c.is_ascii_digit() && c != '.' && c != '_').unwrap_or(text.len());
+    let (number, unit) = text.split_at(end);
+    let Ok(number) = number.replace('_', "").parse::<f64>() else { return Vec::new() };
+    let mut others = doubled_and_halved(number, false);
+    let whole = doubled_and_halved(number, true).into_iter().filter(|whole| whole != "0" && !others.contains(whole));
+    others.extend(whole.collect::<Vec<_>>());
+    others.iter().map(|number| toml_string(&format!("{sign}{number}{unit}"))).collect()
+}
+
+/// Twice and half as much; of nothing, a little.
+fn doubled_and_halved(number: f64, whole: bool) -> Vec<String> {
+    match (number.abs() < f64::MIN_POSITIVE, whole) {
+        (true, true) => vec!["1".into(), "2".into()],
+        (true, false) => vec!["1".into(), "0.5".into()],
+        (false, true) => vec![(number * 2.0).to_string(), (number / 2.0).floor().to_string()],
+        (false, false) => vec![(number * 2.0).to_string(), (number / 2.0).to_string()],
+    }
+}
+
+/// A share as a resolved scenario writes it; a length of time is none.
+fn parse_share(value: &Value) -> Option<Ratio> {
+    let ratio = match value {
+        Value::String(text) => ratio_of(text),
+        Value::Number(number) => ratio_of(&number.to_string()),
+        Value::Null | Value::Bool(_) | Value::Array(_) | Value::Object(_) => None,
+    };
+    ratio.filter(|ratio| ratio.num <= ratio.den)
+}
+
+/// Two shares after half of the first went to the second; `None` where the fractions outgrow their integers.
+fn shift_half_share(from: Ratio, to: Ratio) -> Option<[String; 2]> {
+    let halved = from.den.checked_mul(2)?;
+    let whole = halved.checked_mul(to.den)?;
+    let grown = to.num.checked_mul(halved)?.checked_add(from.num.checked_mul(to.den)?)?;
+    Some([format!("{}/{halved}", from.num), format!("{grown}/{whole}")])
+}
+
+/// What may stand where nothing does; a quantity is tried in every unit, and the scenario refuses the wrong ones.
+fn values_for_absent_key(all: &[Way]) -> Vec<String> {
+    let filling = |way: &Way| match schema_keyword(way.shape, "type") {
+        "boolean" => vec!["true".to_owned(), "false".to_owned()],
+        "integer" => ["1", "2", "3"].map(str::to_owned).to_vec(),
+        "number" => ["0.1", "0.5", "1", "3", "1000000"].map(str::to_owned).to_vec(),
+        "string" if way.shape.get("pattern").is_some() => {
+            ["10%", "60%", "2 days", "10 days", "60 days", "1 per 10 days"].map(toml_string).to_vec()
+        }
+        _ => enum_values(way.shape).into_iter().map(toml_string).collect(),
+    };
+    all.iter().flat_map(filling).collect()
+}
+
+/// A value as TOML writes it in one line.
+fn inline_toml(value: &Value) -> String {
+    match value {
+        Value::String(text) => toml_string(text),
+        Value::Array(list) => format!("[{}]", list.iter().map(inline_toml).collect::<Vec<_>>().join(", ")),
+        Value::Object(table) => {
+            let entries = table.iter().map(|(key, value)| format!("{key} = {}", inline_toml(value)));
+            format!("{{ {} }}", entries.collect::<Vec<_>>().join(", "))
+        }
+        Value::Number(_) | Value::Bool(_) | Value::Null => value.to_string(),
+    }
+}
+
+fn toml_string(text: &str) -> String {
+    Value::from(text).to_string()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::load::partnership;
+
+    fn of(path: &str) -> Option<Knob> {
+        knobs(&partnership(&[]), false).into_iter().find(|knob| knob.path == path)
+    }
+
+    #[test]
+    fn every_kind_of_value_has_others() {
+        for (path, others) in [
+            ("people.core.count", &["8", "2"] as &[&str]),
+            ("people.core.alone", &["true"]),
+            ("people.core.omega", &["\"10%\"", "\"2.5%\"", "\"2%\""]),
+            ("people.core.exit_threshold.normal.mean", &["-1", "-0.25"]),
+            ("people.core.pledge", &["1", "0.5"]),
+            ("people.core.ideal", &["[1]"]),
+            ("space.course.0", &["1", "0.25"]),
+            ("decisions.operational.route.vote.vote.period", &["\"14 days\"", "\"3.5 days\"", "\"3 days\""]),
+            ("decisions.operational.route.vote.vote.quorum", &["\"none\""]),
+            ("draw_people", &["\"once\""]),
+        ] {
+            let found = of(path).unwrap_or_else(|| panic!("no `{path}`"));
+            assert_eq!(found.others, others, "{path}");
+        }
+    }
+
+    #[test]
+    fn a_distribution_is_no_table_of_shares() {
+        let all = knobs(&partnership(&[]), false);
+        let merit = |knob: &&Knob| knob.path.contains("merit.normal");
+        assert!(all.iter().any(|knob| merit(&knob)), "its mean and its deviation are varied");
+        assert!(all.iter().filter(merit).all(|knob| !knob.path.ends_with("normal")), "not one for the other");
+    }
+
+    #[test]
+    fn texts_are_left_alone() {
+        let kept = ["question", "schema", "replicates", "proposals.plans.kind"];
+        for path in kept.into_iter().chain(["constituents", "decisions.operational.route.vote.name"]) {
+            assert_eq!(of(path), None, "{path}");
+        }
+    }
+}

@@ -1,0 +1,73 @@
+//! Reads a whole table into memory, within the limits of its kind.
+
+use super::grid::{Grid, Row};
+use crate::input::{Limit, MAX_CELLS, TooLarge};
+use crate::problem::{Problem, Problems};
+use crate::table::{Cells, Place, Rows, Scanner, Score, Source, TableText, Unreadable};
+use std::path::Path;
+use std::sync::Arc;
+
+/// The largest table that is read.
+#[derive(Clone, Copy)]
+pub struct Size {
+    /// Rows that are not blank.
+    pub rows: usize,
+    /// Cells in a row.
+    pub columns: usize,
+}
+
+/// A table that has been split into cells.
+pub struct Layout {
+    pub source: Arc<Source>,
+    pub grid: Grid,
+    /// Without cells in an empty file.
+    pub header: Row,
+    /// Whether any cell of the header has a score.
+    pub is_recognised: bool,
+    /// The rows below the header.
+    pub rows: Vec<Row>,
+    pub separator: u8,
+    /// Whether it comes from a workbook, which stores no blank cells at the end of a row.
+    pub is_workbook: bool,
+    /// What was assumed in order to read it.
+    pub notes: Vec<Problem>,
+}
+
+impl Layout {
+    /// Reads a CSV file or a workbook. `shown` is the file as messages call it.
+    pub fn read(path: &Path, shown: &str, score: Score, max: Size) -> Result<Layout, Problems> {
+        let bytes = Limit::TABLE.read(path).map_err(|error| match crate::input::unreadable(shown, &error) {
+            problem if TooLarge::of(&error).is_some() => problem,
+            problem => problem.hint("give the path of an existing, readable table"),
+        })?;
+        Layout::of(TableText::decode(bytes, shown, score)?, shown, score, max)
+    }
+
+    /// Splits a decoded table.
+    pub fn of(table: TableText, shown: &str, score: Score, max: Size) -> Result<Layout, Problems> {
+        let TableText { text, separator, is_workbook, notes } = table;
+        let source = Arc::new(Source { file: shown.to_owned(), text });
+        let problem = |unreadable| unreadable_problem(unreadable, &source);
+        let mut unread = Rows::find(Scanner::new(&source.text, separator, max.columns), score).map_err(problem)?;
+        let (mut grid, mut rows, mut cells) = (Grid::default(), Vec::new(), Cells::default());
+        let header = grid.push_row(&unread.header, &source.text);
+        let mut n_cells = 0;
+        while unread.read_row(&mut cells).map_err(problem)? {
+            rows.push(grid.push_row(&cells, &source.text));
+            n_cells += cells.texts().len().max(unread.header.filled().len());
+            if rows.len() > max.rows {
+                return Err(problem(Unreadable::TooMany(max.rows, "rows")).into());
+            } else if n_cells > MAX_CELLS {
+                return Err(problem(Unreadable::TooMany(MAX_CELLS, "cells")).into());
+            }
+        }
+        let is_recognised = unread.is_recognised;
+        Ok(Layout { source, grid, header, is_recognised, rows, separator, is_workbook, notes })
+    }
+}
+
+fn unreadable_problem(unreadable: Unreadable, source: &Arc<Source>) -> Problem {
+    let Unreadable::OpenQuote { span, .. } = unreadable else { return unreadable.problem(&source.file) };
+    let hint = "a quote at the start of a cell needs another at its end; one within it is written twice";
+    Place { source: Arc::clone(source), span }.problem("expected a quote at the end of this cell, found none").hint(hint)
+}

@@ -1,0 +1,276 @@
+//! Tables that are read whole, through [`crate::table`]: members of a scenario, seats of `power --file`, and the points of a sweep.
+//!
+//! ```text
+//!   rows -> cells with their places (layout, grid) -> columns (headers) -> members (totals, names) or points -> numbers
+//! ```
+//!
+//! What has one meaning is read, whatever a spreadsheet made of it. What is assumed or left out is reported. What has two meanings, or
+//! none, is an error, and is listed once if the whole file has the same fault.
+
+mod design_points;
+mod errors;
+mod grid;
+mod headers;
+mod layout;
+pub(crate) mod members;
+mod names;
+mod numbers;
+mod total_rows;
+
+use crate::table::TableText;
+pub use design_points::PointTable;
+pub use errors::and_alike;
+pub use headers::Chosen;
+pub use names::repeated;
+
+use crate::diagnostics::error_messages;
+use crate::input::MAX_ROWS;
+use crate::problem::{Problem, Problems, Severity};
+use crate::table::{ColumnNumbers, DecimalMark, MAX_COLUMNS, Place, Source, is_footnote, width_hint};
+use errors::{Fault, Faults, WIDTH};
+use grid::{Grid, Row};
+use layout::{Layout, Size};
+use std::path::Path;
+use std::sync::Arc;
+
+/// The largest table of members.
+const MAX_MEMBER_TABLE_SIZE: Size = Size { rows: MAX_ROWS, columns: MAX_COLUMNS };
+
+/// What to do about a name that two have.
+pub const NAMED_TWICE: &str = "give each member a unique name; if they act as one, merge the rows and add up their values";
+
+/// A table that has been read.
+pub struct Register {
+    source: Arc<Source>,
+    grid: Grid,
+    header: Row,
+    rows: Vec<Row>,
+    separator: u8,
+    /// Whether rows may lack their last blank cells.
+    is_workbook: bool,
+    /// What each column is read as: its heading in lower case, or the known name that it was recognised as.
+    names: Vec<String>,
+    /// Columns that are skipped in silence: an index, or one in whose place the user chose another.
+    ignored_columns: Vec<usize>,
+    /// Columns that are read besides names.
+    number_cols: Vec<usize>,
+    /// Columns that may hold a member's name, the best first.
+    name_columns: Vec<usize>,
+    /// The column of Open Collective's profiles, and the rows that share a name but not a profile.
+    profile_column: Option<usize>,
+    same_name_rows: Vec<usize>,
+    /// Whether its columns have another program's names.
+    has_export_headings: bool,
+    decimal_mark: DecimalMark,
+    /// By column.
+    column_numbers: Vec<ColumnNumbers>,
+    notes: Vec<Problem>,
+    faults: Faults,
+}
+
+impl Register {
+    /// Reads a CSV file or a workbook.
+    ///
+    /// * `shown`: the file as messages call it.
+    /// * `known`: columns that a table may have; one of them must be there.
+    pub fn read(path: &Path, shown: &str, known: &[&str]) -> Result<Register, Problems> {
+        Register::read_with(path, shown, known, Chosen::NONE)
+    }
+
+    /// Reads a file like [`Register::read`], with the columns that the user has chosen.
+    pub fn read_with(path: &Path, shown: &str, known: &[&str], chosen: Chosen) -> Result<Register, Problems> {
+        let layout = Layout::read(path, shown, &|cell| headers::match_score(cell, known, chosen), MAX_MEMBER_TABLE_SIZE)?;
+        Register::from_member_layout(layout, known, chosen)
+    }
+
+    /// Reads a text with plain line feeds like [`Register::read`].
+    pub fn parse(text: String, shown: &str, known: &[&str]) -> Result<Register, Problems> {
+        let score = |cell: &str| headers::match_score(cell, known, Chosen::NONE);
+        let layout = Layout::of(TableText::of_text(text, &score), shown, &score, MAX_MEMBER_TABLE_SIZE)?;
+        Register::from_member_layout(layout, known, Chosen::NONE)
+    }
+
+    fn new(layout: Layout) -> Register {
+        let Layout { source, grid, header, rows, separator, is_workbook, notes, .. } = layout;
+        let names = grid.texts(&header).take(grid.filled(&header)).map(str::to_lowercase).collect();
+        Register {
+            source,
+            grid,
+            header,
+            rows,
+            separator,
+            is_workbook,
+            notes,
+            names,
+            ignored_columns: Vec::new(),
+            number_cols: Vec::new(),
+            name_columns: Vec::new(),
+            same_name_rows: Vec::new(),
+            column_numbers: Vec::new(),
+            profile_column: None,
+            has_export_headings: false,
+            decimal_mark: DecimalMark::default(),
+            faults: Faults::default(),
+        }
+    }
+
+    fn from_member_layout(layout: Layout, known: &[&str], chosen: Chosen) -> Result<Register, Problems> {
+        let is_recognised = layout.is_recognised;
+        let mut register = Register::new(layout);
+        if !is_recognised && !register.names.is_empty() && chosen.columns.is_empty() {
+            let message = format!("expected columns such as `name` and `tokens`, found `{}`", register.heading(0));
+            let hint =
+                format!("the first line names the columns: {}; `{}` chooses others", error_messages::list(known), chosen.example);
+            return Err(register.row_location(&register.header).problem(message).hint(hint).into());
+        }
+        register.recognise_columns(known, chosen);
+        let read: Vec<usize> = (0..register.names.len()).filter(|at| known.contains(&register.names[*at].as_str())).collect();
+        register.number_cols = read.iter().copied().filter(|at| register.names[*at] != "name").collect();
+        register.name_columns = register.column("name").into_iter().chain(register.address_column()).collect();
+        for name in known {
+            if let Some(second) = (0..register.names.len()).filter(|at| register.names[*at] == *name).nth(1) {
+                let message = format!("expected every column once, found `{name}` twice");
+                register.report_error(register.heading_location(second), message, "remove the column that should not be used");
+            }
+        }
+        register.check_rows(&read);
+        Ok(register)
+    }
+
+    /// Runs every check of a table of members: sums, names and currencies. `amounts` are the columns that a sum would add up.
+    pub fn check_holders(&mut self, amounts: &[usize]) {
+        let name = self.column("name");
+        amounts.iter().for_each(|column| self.check_split_amounts(*column));
+        self.check_members(name, amounts);
+        self.check_detached_last_row(name);
+        let total = (0..self.names.len()).find(|at| headers::normalise_heading(self.heading(*at)) == "totalamountdonated");
+        match (name, self.column("profile").zip(total)) {
+            (Some(name), Some((profile, total))) => self.merge_profiles(name, profile, total),
+            (Some(name), None) => self.check_names(name),
+            (None, _) => {}
+        }
+        self.check_currencies();
+    }
+
+    /// The columns by name, each with its place.
+    pub fn columns(&self) -> Vec<(String, Place)> {
+        self.names.iter().enumerate().map(|(at, name)| (name.clone(), self.heading_location(at))).collect()
+    }
+
+    /// Returns the first column that is read as `name`.
+    pub fn column(&self, name: &str) -> Option<usize> {
+        self.names.iter().position(|column| column == name)
+    }
+
+    /// How many rows say something.
+    pub fn n_rows(&self) -> usize {
+        self.rows.len()
+    }
+
+    /// What a row says in a column.
+    pub fn text(&self, row: usize, column: usize) -> &str {
+        self.grid.text(&self.rows[row], column)
+    }
+
+    /// The name that stands there, on one line.
+    pub fn name(&self, row: usize, column: usize) -> String {
+        let cell = self.text(row, column);
+        let name = if self.is_workbook { crate::table::workbook::as_name(cell) } else { cell };
+        name.split_whitespace().collect::<Vec<_>>().join(" ")
+    }
+
+    /// Where it says so.
+    pub fn place(&self, row: usize, column: usize) -> Place {
+        Place { source: Arc::clone(&self.source), span: self.grid.span(&self.rows[row], column) }
+    }
+
+    /// Where a row stands.
+    pub fn place_of_row(&self, row: usize) -> Place {
+        self.row_location(&self.rows[row])
+    }
+
+    fn row_location(&self, row: &Row) -> Place {
+        let span = self.grid.span(row, 0).start..self.grid.span(row, self.grid.filled(row) - 1).end;
+        Place { source: Arc::clone(&self.source), span }
+    }
+
+    /// Returns the name of a column as the table writes it.
+    pub fn heading(&self, column: usize) -> &str {
+        self.grid.text(&self.header, column)
+    }
+
+    fn heading_location(&self, column: usize) -> Place {
+        let span = if self.header.width() == 0 { 0..0 } else { self.grid.span(&self.header, column) };
+        Place { source: Arc::clone(&self.source), span }
+    }
+
+    /// Returns the line of a row in the file, from 1.
+    fn line_number(&self, row: usize) -> usize {
+        1 + self.source.text[..self.place(row, 0).span.start].matches('\n').count()
+    }
+
+    /// Notes that a cell is not what is expected there.
+    pub fn fault(&mut self, (row, column): (usize, usize), expected: &'static str, hint: &str) {
+        let message = format!("expected {expected}, found `{}`", self.text(row, column));
+        self.add_problem(Some(expected), Severity::Error, self.place(row, column), message, hint);
+    }
+
+    /// Records a problem. `kind` is what it has in common with those of other rows.
+    fn add_problem(&mut self, kind: Option<&'static str>, severity: Severity, place: Place, message: String, hint: &str) {
+        self.faults.push(Fault { kind, place, message, hint: hint.to_owned(), severity });
+    }
+
+    /// Everything that was noted; what many rows have in common is said once.
+    pub fn problems(&self) -> Vec<Problem> {
+        self.notes.iter().cloned().chain(self.faults.problems(self.rows.len())).collect()
+    }
+
+    /// Records an error that is never grouped with those of other rows.
+    fn report_error(&mut self, place: Place, message: String, hint: &str) {
+        self.add_problem(None, Severity::Error, place, message, hint);
+    }
+
+    /// Removes rows, given in ascending order, with a warning that says `why` of each.
+    fn drop_rows_and_warn(&mut self, rows: &[usize], why: &'static str, hint: &str) {
+        self.warn_dropped_rows(rows, why, hint);
+        self.remove_rows(rows);
+    }
+
+    fn warn_dropped_rows(&mut self, rows: &[usize], why: &'static str, hint: &str) {
+        for &row in rows {
+            let column = self.label_column(row, self.column("name"));
+            let message = format!("`{}` is ignored: it {why}", self.text(row, column));
+            self.add_problem(Some(why), Severity::Warning, self.place(row, column), message, hint);
+        }
+    }
+
+    fn remove_rows(&mut self, rows: &[usize]) {
+        let mut numbers = 0..;
+        self.rows.retain(|_| numbers.next().is_some_and(|row| rows.binary_search(&row).is_err()));
+    }
+
+    /// Removes footnotes, checks that the other rows fit the header, and finds the decimal mark. `read`: the columns that are read.
+    fn check_rows(&mut self, read: &[usize]) {
+        let is_footnote = |row: &usize| is_footnote(self.grid.texts(&self.rows[*row]));
+        let n_footnotes = (0..self.n_rows()).rev().take_while(is_footnote).count();
+        let footnotes = Vec::from_iter(self.n_rows() - n_footnotes..self.n_rows());
+        self.drop_rows_and_warn(&footnotes, "is a footnote", "if it belongs to the table, move it up");
+        let (width, needed) = (self.names.len(), read.last().filter(|_| !self.is_workbook).map_or(0, |last| last + 1));
+        for row in 0..self.n_rows() {
+            let (cells, filled) = (self.rows[row].width(), self.grid.filled(&self.rows[row]));
+            if cells < needed || filled > width {
+                let message =
+                    format!("expected {width} cells in this row, found {}", if filled > width { filled } else { cells });
+                let hint = width_hint(filled > width, self.separator, self.is_workbook);
+                self.add_problem(Some(WIDTH), Severity::Error, self.place_of_row(row), message, hint);
+            }
+        }
+        let unnamed = (0..width).filter(|at| self.names[*at].is_empty() && !self.is_column_ignored(*at));
+        let mut cells = unnamed.flat_map(|column| (0..self.n_rows()).map(move |row| (row, column)));
+        if let Some((row, column)) = cells.find(|(row, column)| !self.text(*row, *column).is_empty()) {
+            let message = format!("expected a name above every column, found `{}` in an unnamed column", self.text(row, column));
+            self.report_error(self.place(row, column), message, "name the column, or remove it");
+        }
+        self.infer_decimal_mark();
+    }
+}

@@ -1,0 +1,184 @@
+//! A body's meetings: when they are held, after what notice, and who can call one.
+
+use super::calendar::Dates;
+use super::default_percent;
+use folkmoot_base::units::{BodyId, Clock, Ratio, Tick, Ticks};
+use folkmoot_base::written::Threshold;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+/// A body's meetings. Attendees read unread proposals at the meeting, which uses up their attention for the following days.
+#[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Meetings<T = Ticks> {
+    /// Time between two meetings, above 0: the mean if they follow the calendar, and the notice plus one tick if all are special.
+    pub every: T,
+    /// Probability that a member attends, 0 to 1. Default: 1.
+    #[serde(default = "default_percent::<100>")]
+    pub attendance: Ratio,
+    /// Maximum number of items per meeting, from 1. Absent: no limit.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub slots: Option<u32>,
+    /// Share of the seats that must attend, 0 to 1; meeting it exactly is enough. Absent: none.
+    #[serde(default, deserialize_with = "Threshold::read", skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<Threshold>")]
+    pub quorum: Option<Ratio>,
+    /// How meetings are convened.
+    #[serde(skip)]
+    pub convening: Convening,
+}
+
+/// How a body's meetings are convened. By default they are periodic, and need no notice.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Convening {
+    #[doc(hidden)]
+    pub schedule: Schedule,
+    /// How long an item must have waited before a regular meeting takes it up.
+    #[doc(hidden)]
+    pub notice: Ticks,
+    #[doc(hidden)]
+    pub is_notice_waivable: bool,
+    #[doc(hidden)]
+    pub special: Option<SpecialMeetings>,
+    #[doc(hidden)]
+    pub reconvene: Option<Reconvening>,
+    /// Regular meetings in a row that an elected member must miss to lose the seat.
+    #[doc(hidden)]
+    pub seat_lost_after: Option<u32>,
+    /// Whether vacant elected seats count in the quorum's base.
+    #[doc(hidden)]
+    pub counts_vacancies: bool,
+    /// Whether an audit waits for a meeting of this body.
+    #[doc(hidden)]
+    pub orders_audit: bool,
+}
+
+/// When regular meetings are held.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[doc(hidden)]
+pub enum Schedule {
+    /// On ticks `every - 1`, `2 * every - 1` and so on.
+    #[default]
+    Periodic,
+    Calendar(Dates),
+    /// There are none.
+    OnDemand,
+}
+
+/// Who can call a special meeting; any one of the callers is enough.
+#[derive(Clone, Debug, PartialEq)]
+#[doc(hidden)]
+pub struct SpecialMeetings {
+    pub share: Option<Ratio>,
+    pub members: Option<u32>,
+    /// Each by a majority of its members.
+    pub bodies: Vec<BodyId>,
+    pub notice: Ticks,
+    /// None is called for an item that a regular meeting takes up within this time.
+    pub unless_within: Ticks,
+}
+
+impl SpecialMeetings {
+    /// Returns whether a meeting is called for everything that waits.
+    #[inline]
+    pub fn is_automatic(&self) -> bool {
+        !self.can_members_call() && self.bodies.is_empty()
+    }
+
+    /// Returns whether a share or a number of the body's own members can call one.
+    #[inline]
+    pub fn can_members_call(&self) -> bool {
+        self.share.is_some() || self.members.is_some()
+    }
+}
+
+/// The second attempt at a meeting that missed its quorum.
+#[derive(Clone, Copy, Debug, PartialEq)]
+#[doc(hidden)]
+pub struct Reconvening {
+    pub after: Ticks,
+    pub is_regular_only: bool,
+    pub quorum: Option<Ratio>,
+}
+
+impl Meetings {
+    /// Returns the least share of the seats with which any meeting can decide, a reconvened one included; `None` without a quorum.
+    #[inline]
+    pub fn lowest_quorum(&self) -> Option<Ratio> {
+        let first = self.quorum?;
+        let second = self.convening.reconvene.map_or(Some(first), |reconvene| reconvene.quorum)?;
+        Some(if second.value() < first.value() { second } else { first }).filter(|quorum| quorum.num > 0 || first.num == 0)
+    }
+
+    /// Returns whether there are meetings that nobody has to call.
+    #[doc(hidden)]
+    #[inline]
+    pub fn are_regular(&self) -> bool {
+        self.convening.schedule != Schedule::OnDemand
+    }
+
+    /// Returns the first regular meeting from a tick on.
+    #[inline]
+    #[doc(hidden)]
+    pub fn next_regular(&self, from: Tick) -> Tick {
+        let (from, every) = (u64::from(from.0), u64::from(self.every.0.max(1)));
+        let next = match &self.convening.schedule {
+            Schedule::Periodic => from - from % every + every - 1,
+            Schedule::Calendar(dates) => dates.next(from),
+            Schedule::OnDemand => return Tick::NEVER,
+        };
+        u32::try_from(next).map_or(Tick::NEVER, Tick)
+    }
+
+    /// Returns the regular meeting that is nearest to a tick, of those later than `after`; the earlier of two that are equally near.
+    #[inline]
+    #[doc(hidden)]
+    pub fn nearest_regular(&self, tick: Tick, after: Tick) -> Option<Tick> {
+        let later = Some(self.next_regular(tick)).filter(|later| *later < Tick::NEVER)?;
+        let from = Tick(tick.0.saturating_sub(later.since(tick).0)).max(after + Ticks(1));
+        let meetings = std::iter::successors(Some(self.next_regular(from)), |day| Some(self.next_regular(*day + Ticks(1))));
+        meetings.take_while(|day| *day < tick).last().or(Some(later))
+    }
+
+    /// Returns the longest time between two regular meetings; `None` if there are none.
+    #[doc(hidden)]
+    pub fn longest_interval(&self) -> Option<Ticks> {
+        match &self.convening.schedule {
+            Schedule::Periodic => Some(self.every),
+            Schedule::Calendar(dates) => Some(dates.longest_gap().max(Ticks(1))),
+            Schedule::OnDemand => None,
+        }
+    }
+
+    /// Returns the longest wait for a special meeting that somebody wants: the notice of one that was called just before, then its
+    /// own, or the wait for a regular one that is near enough.
+    #[doc(hidden)]
+    pub fn longest_special_wait(&self) -> Option<Ticks> {
+        self.convening.special.as_ref().map(|special| special.notice + special.notice.max(special.unless_within))
+    }
+
+    /// Returns the longest time that an item spends on the agenda, the day of its meeting included, if that meeting has its quorum.
+    /// Special meetings count if they are automatic, or the only ones.
+    #[doc(hidden)]
+    pub fn longest_wait(&self) -> Ticks {
+        let regular = self.longest_interval().map(|interval| interval + self.convening.notice);
+        let is_certain = regular.is_none() || self.convening.special.as_ref().is_some_and(SpecialMeetings::is_automatic);
+        let special = self.longest_special_wait().filter(|_| is_certain).map(|wait| wait + Ticks(1));
+        regular.into_iter().chain(special).min().unwrap_or_default()
+    }
+
+    /// Returns the shortest notice with which an item can be taken up, unless notice is waived.
+    #[doc(hidden)]
+    pub fn shortest_notice(&self) -> Ticks {
+        let regular = self.are_regular().then_some(self.convening.notice);
+        regular.into_iter().chain(self.convening.special.as_ref().map(|special| special.notice)).min().unwrap_or_default()
+    }
+
+    /// Returns the mean wait, in days, of an item that has enough support for a special meeting.
+    #[doc(hidden)]
+    pub fn mean_wait_days(&self, clock: Clock) -> f64 {
+        let regular = self.are_regular().then(|| clock.days(self.every) / 2.0 + clock.days(self.convening.notice));
+        let special = self.convening.special.as_ref().map(|special| clock.days(special.notice));
+        regular.into_iter().chain(special).fold(f64::INFINITY, f64::min)
+    }
+}

@@ -1,0 +1,9 @@
+//! The TOML text of a scenario: parsing it, overriding keys, and writing it back.
+
+pub mod ambiguity;
+pub mod document;
+pub mod later_keys;
+pub mod read;
+pub(crate) mod retired;
+pub mod set;
+pub mod write;

@@ -1,0 +1,130 @@
+//! Writes a filled scenario as readable TOML: one table per name, one line per setting.
+
+use crate::file::{MemberFile, ScenarioFile};
+use crate::settings::Feelings;
+use crate::syntax::set::SETTINGS;
+use serde::Serialize;
+use toml_edit::{Array, ArrayOfTables, DocumentMut, Item, Table, Value};
+
+/// The whole scenario with every default written out.
+pub fn write(mut file: ScenarioFile) -> String {
+    // As a document tree, a member would take a kilobyte. One stays to keep the place of the list, which is written directly.
+    let lists = file.people.0.iter_mut().filter(|(_, group)| !group.members.is_empty());
+    let lists: Vec<(String, Vec<MemberFile>)> =
+        lists.map(|(name, group)| (name.clone(), std::mem::replace(&mut group.members, vec![MemberFile::default()]))).collect();
+    let mut document = inline(&file);
+    for (name, members) in lists {
+        let (mut text, mut list) = (String::new(), Array::new());
+        members.serialize(toml::ser::ValueSerializer::new(&mut text)).expect("every field has a form in the file format");
+        drop(members);
+        list.set_trailing(&text[1..text.len() - 1]);
+        document["people"][&name]["members"] = toml_edit::value(list);
+    }
+    laid_out(document)
+}
+
+/// The scenario as a document whose tables are all inline.
+pub fn inline(file: &ScenarioFile) -> DocumentMut {
+    let mut document = toml_edit::ser::to_document(file).expect("every field has a form in the file format");
+    // Only amendments read `say`.
+    if file.changes.0.is_empty() && file.feelings.say == Feelings::default().say {
+        document["feelings"].as_table_like_mut().and_then(|feelings| feelings.remove("say"));
+    }
+    document
+}
+
+/// The text of an [`inline`] document, with a header for each group, body, cell and stage.
+pub fn laid_out(mut document: DocumentMut) -> String {
+    for section in ["people", "bodies", "proposals"] {
+        expand_section(&mut document, section, |_| {});
+    }
+    expand_section(&mut document, "cells", |cell| {
+        for part in ["people", "work", "motivation"] {
+            let part = cell.remove(part).map(|item| (part, Item::Table(into_table(item))));
+            cell.extend(part);
+        }
+    });
+    expand_section(&mut document, "decisions", |kind| {
+        if let Some(Item::Value(Value::Array(route))) = kind.remove("route") {
+            kind.set_implicit(!route.is_empty() && kind.is_empty());
+            kind.insert("route", route_as_tables(route));
+        }
+    });
+    expand_section(&mut document, "changes", |change| {
+        let edits = change.remove("set").map(|edits| ("set", Item::Table(into_table(edits))));
+        change.extend(edits);
+    });
+    for settings in SETTINGS {
+        let item = document.remove(settings).map(into_table).filter(|settings| !settings.is_empty());
+        document.extend(item.map(|item| (settings, Item::Table(item))));
+    }
+    document.to_string()
+}
+
+/// Gives each entry of a section a table of its own; drops the section if it has none.
+fn expand_section(document: &mut DocumentMut, section: &str, each: fn(&mut Table)) {
+    let Some(Item::Value(Value::InlineTable(entries))) = document.remove(section) else { return };
+    if entries.is_empty() {
+        return;
+    }
+    let mut spread = Table::new();
+    spread.set_implicit(true);
+    for (name, entry) in entries {
+        let mut entry = into_table(Item::Value(entry));
+        each(&mut entry);
+        spread.insert(&name, Item::Table(entry));
+    }
+    document.insert(section, Item::Table(spread));
+}
+
+fn route_as_tables(route: Array) -> Item {
+    // An array of tables cannot be empty.
+    if route.is_empty() {
+        return Item::Value(Value::Array(route));
+    }
+    let stages = route.into_iter().map(|stage| into_table(Item::Value(stage)));
+    Item::ArrayOfTables(stages.collect::<ArrayOfTables>())
+}
+
+fn into_table(item: Item) -> Table {
+    item.into_table().unwrap_or_default()
+}
+
+/// The author's text with every table of people written out, so that it stands alone; `resolved` is what it means.
+pub fn portable(text: &str, resolved: &str) -> String {
+    let parsed = text.parse::<DocumentMut>().ok().zip(resolved.parse::<DocumentMut>().ok());
+    let Some((mut document, resolved)) = parsed else { return text.to_owned() };
+    let Some(people) = document.get_mut("people").and_then(Item::as_table_like_mut) else { return text.to_owned() };
+    for (name, group) in people.iter_mut() {
+        let Some(group) = group.as_table_like_mut() else { continue };
+        let members = resolved.get("people").and_then(|people| people.get(name.get())?.get("members"));
+        if let (Some(_), Some(members)) = (group.remove("table"), members) {
+            group.remove("columns");
+            group.insert("members", members.clone());
+        }
+    }
+    document.to_string()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::syntax::document::Document;
+    use crate::syntax::read;
+
+    #[test]
+    fn members_are_written_as_the_document_tree_would_write_them() {
+        let text = r#"
+            schema = 1
+            question = "?"
+            horizon = "1 year"
+            [people.a]
+            archetype = "domain_expert"
+            decimals = 0
+            members = [{ name = "Zoë \"Z\" O'Neil\\", tokens = 1.5e-7, attention = "1 per week" }, { name = "a\r\nb", pledge = 2.5 },
+                       { name = "", context = 0.25, theta = -1e15, tokens = "123456789012345678901234567890" }]"#;
+        let (file, problems) = read::read(&Document::parse("", text).expect("it is TOML")).expect("it is a scenario");
+        assert_eq!((problems, file.people.0[0].1.members.len()), (Vec::new(), 3));
+        assert_eq!(write(file.clone()), laid_out(inline(&file)));
+    }
+}
