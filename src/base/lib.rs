@@ -1,6 +1,8 @@
 //! Quantities, random numbers, mathematics, decision rules and voting power. Nothing here depends on an organisation, so all of
 //! it is tested by direct calls.
 
+mod parallel;
+
 pub mod units;
 
 pub mod written;

@@ -1,5 +1,13 @@
 //! The simulation engine: an organisation, its rules and members, and what is measured about them. Nothing here runs several
 //! organisations at once, writes files or draws plots.
+//!
+//! Without its default features it uses no files, threads or clock:
+//!
+//! | feature | adds |
+//! |---|---|
+//! | `files` | `Scenario::load` and all else that takes a path; without it, use [`Scenario::parse_with_tables`](scenario::Scenario::parse_with_tables) |
+//! | `workbooks` | tables as `.xlsx`, `.ods`, `.xls` and `.xlsb`, besides CSV |
+//! | `parallel` | threads for the resampling in `folkmoot-base`; the results are the same |
 
 mod loading;
 mod reuse;

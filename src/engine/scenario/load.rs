@@ -1,4 +1,4 @@
-//! The steps that load a scenario from a file.
+//! The steps that load a scenario from its text.
 
 use super::document::Document;
 use super::file::ScenarioFile;
@@ -8,24 +8,19 @@ use super::{NONE, Scenario, read, report, write};
 use crate::attack::Move;
 use crate::problem::{Problem, Problems, Severity};
 use folkmoot_parser::defaults;
-use folkmoot_parser::load::{read_scenario, with_text};
+use folkmoot_parser::load::{MemberTables, read_scenario};
 use folkmoot_parser::versions::{VersionFiles, freeze};
 use std::path::Path;
 
-/// Reads a file after the given edits.
-pub fn load(path: &Path, sets: &[(String, String)], results: &Tables) -> Result<(Scenario, Vec<Problem>), Problems> {
-    with_text(path, &|text| parse(&path.display().to_string(), text, path.parent(), sets, results))
-}
-
-/// Reads a text after the given edits. Tables lie in `folder`; without one they cannot be read.
+/// Reads a text after the given edits.
 pub fn parse(
     shown: &str,
     text: &str,
-    folder: Option<&Path>,
+    tables: MemberTables,
     sets: &[(String, String)],
     results: &Tables,
 ) -> Result<(Scenario, Vec<Problem>), Problems> {
-    let (document, mut file, mut problems) = read_scenario(shown, text, folder, sets)?;
+    let (document, mut file, mut problems) = read_scenario(shown, text, tables, sets)?;
     let complete = !problems.iter().any(|problem| problem.severity == Severity::Error);
     let has_default_reference_cost = file.value.reference_cost.is_none();
     defaults::fill(&mut file);
@@ -46,7 +41,7 @@ pub fn parse(
     }
     if let Some(names) = &file.under {
         let frozen = write::write(freeze(&document, &file, names).map_err(Problems)?);
-        let (frozen, _) = parse(shown, &frozen, None, &[], results)?;
+        let (frozen, _) = parse(shown, &frozen, MemberTables::None, &[], results)?;
         return Ok((Scenario { has_default_reference_cost, ..frozen }, warnings));
     }
     scenario.has_default_reference_cost = has_default_reference_cost;

@@ -13,6 +13,7 @@ pub(crate) mod load;
 mod membership;
 mod organisation;
 mod preset;
+#[cfg(feature = "files")]
 mod provenance;
 mod queries;
 mod resolve;
@@ -52,14 +53,13 @@ pub use folkmoot_parser::file::people::{BenefitsFrom, Trust};
 pub use folkmoot_parser::file::token_amount::TokenAmount;
 pub use folkmoot_parser::file::work::Motivation;
 pub use folkmoot_parser::file::{Hours, Law, Length, MECHANISMS, Number, Positive, Seed, Space, Value, ratio_of};
-pub use folkmoot_parser::input::unreadable;
 pub use folkmoot_parser::parameters::catalogue::{CATALOGUE, PLACEHOLDERS, Term, inline};
 pub use folkmoot_parser::parameters::parameter::Parameter;
 pub use folkmoot_parser::parameters::provenance::{Stipulation, Warrant};
 pub use folkmoot_parser::parameters::variations::{Knob, NO_RUN_READS, knobs, places};
 pub use folkmoot_parser::problem::{Problem, Problems, Severity};
 pub use folkmoot_parser::quantity::{Scale, all_shown, number, quantity, shown, thousands_apart};
-pub use folkmoot_parser::register::{Chosen, NAMED_TWICE, PointTable, Register, and_alike, repeated};
+pub use folkmoot_parser::register::{Chosen, NAMED_TWICE, Register, and_alike, repeated};
 pub use folkmoot_parser::schema::json_schema;
 pub use folkmoot_parser::settings::{
     Among, Audit, BodyKind, Bounds, Budget, CaptureConditions, Complaints, Conditions, Convening, Dates, DayOfYear, Dismissal,
@@ -74,6 +74,8 @@ pub use folkmoot_parser::syntax::document::{Document, Node, entries, split_path}
 pub use folkmoot_parser::syntax::set::{NONE, UNCHANGED, edited};
 pub use folkmoot_parser::syntax::write::portable;
 pub use folkmoot_parser::table::{Figure, TableText};
+#[cfg(feature = "files")]
+pub use folkmoot_parser::{input::unreadable, register::PointTable};
 #[doc(hidden)]
 pub use folkmoot_parser::{report, syntax::later_keys::identifying_text};
 

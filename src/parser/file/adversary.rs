@@ -7,6 +7,7 @@ use folkmoot_base::units::Money;
 use folkmoot_base::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
+use toml::de::{DeTable, ValueDeserializer};
 
 /// An attacker who tries to capture the organisation.
 #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
@@ -39,9 +40,11 @@ pub struct AdversaryFile {
 impl AdversaryFile {
     /// That of a scenario with every default written out; of one that has none, one without insiders or a plan.
     pub fn of(resolved: &str) -> AdversaryFile {
-        let mut scenario: toml::Table = toml::from_str(resolved).expect("a resolved scenario is TOML");
-        let nobody = || toml::toml! { insiders = { group = "", seats = 0 } plan = [] }.into();
-        scenario.remove("adversary").unwrap_or_else(nobody).try_into().expect("what was written can be read")
+        // Through the reader's deserialiser: any other would compile every move again.
+        let in_text = |text| DeTable::parse(text).expect("a resolved scenario is TOML").into_inner().remove("adversary");
+        let adversary = in_text(resolved).or_else(|| in_text("adversary = { insiders = { seats = 0 }, plan = [] }"));
+        let read = adversary.and_then(|node| AdversaryFile::deserialize(ValueDeserializer::from(node)).ok());
+        read.expect("what was written can be read")
     }
 
     /// In one line, as `--set adversary=` takes it.

@@ -41,7 +41,8 @@ impl PointTable {
     /// When it cannot be read, or has no rows, a column that is no path, an empty cell or an ambiguous number.
     pub fn read(path: &Path, max_rows: usize, max_columns: usize) -> Result<PointTable, Problems> {
         let (shown, score) = (path.display().to_string(), |cell: &str| usize::from(heading_as_path(cell).is_some()));
-        let mut register = Register::new(Layout::read(path, &shown, &score, Size { rows: max_rows, columns: max_columns })?);
+        let bytes = crate::input::read_table(path, &shown)?;
+        let mut register = Register::new(Layout::decode(bytes, &shown, &score, Size { rows: max_rows, columns: max_columns })?);
         let (columns, paths): (Vec<usize>, Vec<Spanned>) = register.path_columns().into_iter().unzip();
         register.number_cols.clone_from(&columns);
         register.check_rows(&columns);

@@ -1,10 +1,9 @@
 //! Reads a whole table into memory, within the limits of its kind.
 
 use super::grid::{Grid, Row};
-use crate::input::{Limit, MAX_CELLS, TooLarge};
+use crate::input::MAX_CELLS;
 use crate::problem::{Problem, Problems};
 use crate::table::{Cells, Place, Rows, Scanner, Score, Source, TableText, Unreadable};
-use std::path::Path;
 use std::sync::Arc;
 
 /// The largest table that is read.
@@ -34,12 +33,8 @@ pub struct Layout {
 }
 
 impl Layout {
-    /// Reads a CSV file or a workbook. `shown` is the file as messages call it.
-    pub fn read(path: &Path, shown: &str, score: Score, max: Size) -> Result<Layout, Problems> {
-        let bytes = Limit::TABLE.read(path).map_err(|error| match crate::input::unreadable(shown, &error) {
-            problem if TooLarge::of(&error).is_some() => problem,
-            problem => problem.hint("give the path of an existing, readable table"),
-        })?;
+    /// Decodes a CSV file or a workbook. `shown` is the file as messages call it.
+    pub fn decode(bytes: Vec<u8>, shown: &str, score: Score, max: Size) -> Result<Layout, Problems> {
         Layout::of(TableText::decode(bytes, shown, score)?, shown, score, max)
     }
 

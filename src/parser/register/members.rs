@@ -9,7 +9,6 @@ use crate::problem::{Problem, Severity};
 use folkmoot_base::dice::Distribution;
 use folkmoot_base::units::Ratio;
 use folkmoot_base::written::ratio_of;
-use std::path::Path;
 
 /// Columns that a table may have.
 const COLUMNS: [&str; 6] = ["name", "attention", "context", "theta", "pledge", "tokens"];
@@ -24,12 +23,12 @@ const EMPTY_CELL_HINT: &str = "an empty cell uses the group's value";
 type MembersResult = Result<(Vec<MemberFile>, Vec<Problem>), Vec<Problem>>;
 
 /// Reads the members that a table lists. `shown` is the file as messages call it.
-pub fn read_table(path: &Path, shown: &str, headings: &ColumnsFile) -> MembersResult {
+pub fn decode(bytes: Vec<u8>, shown: &str, headings: &ColumnsFile) -> MembersResult {
     let ColumnsFile { name, attention, context, theta, pledge, tokens } = headings;
     let pairs = COLUMNS.into_iter().zip([name, attention, context, theta, pledge, tokens]);
     let columns: Vec<(&str, &str)> = pairs.filter_map(|(column, heading)| Some((column, heading.as_deref()?))).collect();
     let chosen = Chosen { columns: &columns, ..Chosen::NONE };
-    read_members(Register::read_with(path, shown, &COLUMNS, chosen).map_err(|problems| problems.0)?, shown)
+    read_members(Register::decode(bytes, shown, &COLUMNS, chosen).map_err(|problems| problems.0)?, shown)
 }
 
 fn read_members(mut register: Register, shown: &str) -> MembersResult {

@@ -7,6 +7,7 @@
 //! What has one meaning is read, whatever a spreadsheet made of it. What is assumed or left out is reported. What has two meanings, or
 //! none, is an error, and is listed once if the whole file has the same fault.
 
+#[cfg(feature = "files")]
 mod design_points;
 mod errors;
 mod grid;
@@ -18,6 +19,7 @@ mod numbers;
 mod total_rows;
 
 use crate::table::TableText;
+#[cfg(feature = "files")]
 pub use design_points::PointTable;
 pub use errors::and_alike;
 pub use headers::Chosen;
@@ -30,6 +32,7 @@ use crate::table::{ColumnNumbers, DecimalMark, MAX_COLUMNS, Place, Source, is_fo
 use errors::{Fault, Faults, WIDTH};
 use grid::{Grid, Row};
 use layout::{Layout, Size};
+#[cfg(feature = "files")]
 use std::path::Path;
 use std::sync::Arc;
 
@@ -73,13 +76,19 @@ impl Register {
     ///
     /// * `shown`: the file as messages call it.
     /// * `known`: columns that a table may have; one of them must be there.
+    #[cfg(feature = "files")]
     pub fn read(path: &Path, shown: &str, known: &[&str]) -> Result<Register, Problems> {
         Register::read_with(path, shown, known, Chosen::NONE)
     }
 
     /// Reads a file like [`Register::read`], with the columns that the user has chosen.
+    #[cfg(feature = "files")]
     pub fn read_with(path: &Path, shown: &str, known: &[&str], chosen: Chosen) -> Result<Register, Problems> {
-        let layout = Layout::read(path, shown, &|cell| headers::match_score(cell, known, chosen), MAX_MEMBER_TABLE_SIZE)?;
+        Register::decode(crate::input::read_table(path, shown)?, shown, known, chosen)
+    }
+
+    fn decode(bytes: Vec<u8>, shown: &str, known: &[&str], chosen: Chosen) -> Result<Register, Problems> {
+        let layout = Layout::decode(bytes, shown, &|cell| headers::match_score(cell, known, chosen), MAX_MEMBER_TABLE_SIZE)?;
         Register::from_member_layout(layout, known, chosen)
     }
 
@@ -175,7 +184,7 @@ impl Register {
     /// The name that stands there, on one line.
     pub fn name(&self, row: usize, column: usize) -> String {
         let cell = self.text(row, column);
-        let name = if self.is_workbook { crate::table::workbook::as_name(cell) } else { cell };
+        let name = if self.is_workbook { crate::table::as_name(cell) } else { cell };
         name.split_whitespace().collect::<Vec<_>>().join(" ")
     }
 

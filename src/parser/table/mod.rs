@@ -15,6 +15,7 @@ mod number_formats;
 mod place;
 mod rows;
 mod text;
+#[cfg(feature = "workbooks")]
 pub mod workbook;
 
 pub use cells::{Cells, Scanner, Unreadable, is_blank};
@@ -25,7 +26,7 @@ pub use number_formats::Figure;
 pub use place::Place;
 pub(crate) use place::Source;
 pub use rows::{Rows, width_hint};
-pub use text::TableText;
+pub use text::{TableText, as_name};
 
 /// Cells in a row: as many as a spreadsheet has.
 pub const MAX_COLUMNS: usize = 16_384;

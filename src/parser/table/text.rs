@@ -1,6 +1,6 @@
 //! From a file to delimited text: the sheet, the encoding and the separator.
 
-use super::{Figure, HEADER_SEARCH_ROWS, Score, is_blank, workbook};
+use super::{Figure, HEADER_SEARCH_ROWS, Score, is_blank};
 use crate::input::{decode, is_workbook};
 use crate::problem::{Problem, Problems};
 
@@ -31,23 +31,35 @@ impl TableText {
     /// # Errors
     /// When the bytes are neither text nor a workbook.
     pub fn decode(bytes: Vec<u8>, shown: &str, score: &dyn Fn(&str) -> usize) -> Result<TableText, Problems> {
-        const SAVE_AS_HINT: &str = "save it from the spreadsheet as `.xlsx`, `.ods` or `CSV UTF-8`";
-        let unreadable = |expected: &str, found: &str| {
-            Problem::of_file(shown, format!("expected {expected}, found {found}")).hint(SAVE_AS_HINT)
-        };
-        let note = |message: String, hint: &str| Problem::of_file(shown, message).hint(hint).note();
-        if !is_workbook(&bytes) {
-            let (text, is_legacy) = decode(bytes).map_err(|found| unreadable("a table as text", &found))?;
-            let text = with_line_feeds(text);
-            let notes = is_legacy
-                .then(|| note("reading the table as Windows-1252".into(), "if names look wrong, save it as `CSV UTF-8`"));
-            return Ok(TableText { notes: Vec::from_iter(notes), ..TableText::of_text(text, score) });
+        if is_workbook(&bytes) {
+            return TableText::of_workbook(&bytes, shown, score);
         }
-        let sheets = workbook::read(&bytes, shown)?.sheets;
+        let (text, is_legacy) = decode(bytes).map_err(|found| {
+            Problem::of_file(shown, format!("expected a table as text, found {found}"))
+                .hint("save it from the spreadsheet as `.xlsx`, `.ods` or `CSV UTF-8`")
+        })?;
+        let notes = is_legacy.then(|| {
+            Problem::of_file(shown, "reading the table as Windows-1252")
+                .hint("if names look wrong, save it as `CSV UTF-8`")
+                .note()
+        });
+        Ok(TableText { notes: Vec::from_iter(notes), ..TableText::of_text(with_line_feeds(text), score) })
+    }
+
+    #[cfg(not(feature = "workbooks"))]
+    fn of_workbook(_: &[u8], shown: &str, _: Score) -> Result<TableText, Problems> {
+        let problem = Problem::of_file(shown, "expected a table as text, found a workbook");
+        Err(problem.hint("save it as `CSV UTF-8`, or build with the feature `workbooks`").into())
+    }
+
+    #[cfg(feature = "workbooks")]
+    fn of_workbook(bytes: &[u8], shown: &str, score: Score) -> Result<TableText, Problems> {
+        let sheets = super::workbook::read(bytes, shown)?.sheets;
         let n_sheets = sheets.len();
         let sheet = sheets.into_iter().rev().max_by_key(|sheet| best_score(&sheet.text, b',', score)).unwrap_or_default();
         let message = format!("reading the sheet `{}`, one of {n_sheets}", sheet.name);
-        let notes = (n_sheets > 1).then(|| note(message, "to read another, move it to the front or save it alone"));
+        let notes = (n_sheets > 1)
+            .then(|| Problem::of_file(shown, message).hint("to read another, move it to the front or save it alone").note());
         let notes = notes.into_iter().chain(sheet.stray_note(shown)).collect();
         Ok(TableText { text: sheet.text, separator: b',', is_workbook: true, notes })
     }
@@ -95,4 +107,9 @@ fn detect_separator(text: &str, score: Score) -> u8 {
         return b';';
     }
     SEPARATORS[scores.iter().position(|score| *score == best).unwrap_or(0)]
+}
+
+/// Returns a cell as its sheet shows it, for use as a name: without the exponent that gives a number one meaning.
+pub fn as_name(cell: &str) -> &str {
+    cell.strip_suffix("e0").filter(|number| matches!(Figure::read(number), Some(Figure::Two(..)))).unwrap_or(cell)
 }

@@ -74,7 +74,7 @@ fn start_of_poll(mut scanner: Scanner) -> Option<Scanner> {
 impl<'t> Section<'t> {
     /// Returns a cell as a heading or an id.
     pub fn as_name<'c>(&self, cell: &'c str) -> &'c str {
-        if self.source.is_workbook { folkmoot_model::table::workbook::as_name(cell) } else { cell }
+        if self.source.is_workbook { folkmoot_model::table::as_name(cell) } else { cell }
     }
 
     fn new(mut rows: Rows<'t>, source: &'t TableText) -> Section<'t> {

@@ -6,7 +6,6 @@ use super::{ALPHA_LEVEL, Cell, Luck, Z_95};
 use crate::dice::{Key, Purpose, Stream};
 use crate::math;
 use crate::stats::{Crossing, mean, quantile, sd, student_quantile};
-use rayon::iter::{IntoParallelIterator, ParallelIterator};
 
 /// Resamples of an estimate, and shuffles for a floor.
 const RESAMPLE_COUNT: u64 = 1000;
@@ -53,7 +52,7 @@ pub fn differences(from: &Cell, to: &Cell) -> Vec<f64> {
 /// Many draws, by statistic; each has dice of its own.
 fn draw_statistics(luck: Luck, what: &str, of: impl Fn(&mut Stream) -> Vec<Option<f64>> + Sync) -> Vec<Vec<f64>> {
     let draw = |draw: u64| of(&mut luck.dice.stream(Purpose::Resample, luck.subject, Key::of(what).nth(draw), 0));
-    let draws: Vec<Vec<Option<f64>>> = (0..RESAMPLE_COUNT).into_par_iter().map(draw).collect();
+    let draws: Vec<Vec<Option<f64>>> = crate::parallel::map(RESAMPLE_COUNT, draw);
     (0..draws[0].len()).map(|statistic| draws.iter().filter_map(|draw| draw[statistic]).collect()).collect()
 }
 

@@ -21,7 +21,6 @@ use crate::problem::{Problem, Problems};
 use crate::table::MAX_COLUMNS;
 use package::Package;
 use sheets::Sheets;
-pub use values::as_name;
 
 /// Bytes of all parts, unpacked.
 const MAX_UNPACKED_BYTES: u64 = 200_000_000;
@@ -115,7 +114,7 @@ impl Refusal {
 
 /// Reads a workbook, which messages call `shown`.
 pub fn read(bytes: &[u8], shown: &str) -> Result<Workbook, Problems> {
-    check_workbook_size(bytes.len() as u64).map_err(|error| Problem::of_file(shown, error.to_string()).hint(error.hint))?;
+    check_workbook_size(bytes.len() as u64).map_err(|error| error.problem(shown))?;
     read_sheets(bytes).map_err(|refusal| refusal.problem(shown).into())
 }
 

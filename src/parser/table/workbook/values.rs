@@ -146,11 +146,6 @@ fn format_number(number: f64) -> String {
     }
 }
 
-/// Returns a cell as its sheet shows it, for use as a name: without the exponent that gives a number one meaning.
-pub fn as_name(cell: &str) -> &str {
-    cell.strip_suffix("e0").filter(|number| matches!(Figure::read(number), Some(Figure::Two(..)))).unwrap_or(cell)
-}
-
 /// Writes a number that the file has as text. A whole number keeps all its digits.
 pub(super) fn format_written_number(written: &str) -> Option<Cow<'_, str>> {
     if written.starts_with(|c| matches!(c, '1'..='9')) && written.bytes().all(|byte| byte.is_ascii_digit()) {

@@ -1,0 +1,136 @@
+//! Reads a scenario's text, its edits and its tables of members.
+
+#[cfg(feature = "files")]
+mod files;
+
+#[cfg(feature = "files")]
+pub use files::{with_authored_document, with_text};
+
+use crate::file::ScenarioFile;
+use crate::input::{Limit, MAX_ROWS};
+use crate::problem::{Problem, Problems, Severity};
+use crate::register::members;
+use crate::report;
+use crate::syntax::document::Document;
+use crate::syntax::{ambiguity, read, retired, set};
+use std::cell::LazyCell;
+
+/// Where the tables of members are that a scenario names.
+#[derive(Clone, Copy)]
+pub enum MemberTables<'m> {
+    /// Nowhere: the scenario must list its members.
+    None,
+    /// The content of each, by its name in the scenario.
+    Bytes(&'m [(&'m str, &'m [u8])]),
+    /// In the scenario's folder.
+    #[cfg(feature = "files")]
+    Folder(&'m std::path::Path),
+}
+
+impl MemberTables<'_> {
+    /// Returns the content of the table `name`, and what messages call it. `missing` makes a problem of a message and a hint.
+    fn read(self, name: &str, missing: &dyn Fn(String, &str) -> Problem) -> Result<(Vec<u8>, String), Problems> {
+        match self {
+            MemberTables::None => {
+                Err(missing("a table can only be used in a scenario that is read from a file".into(), "list the `members` here")
+                    .into())
+            }
+            MemberTables::Bytes(tables) => {
+                let found = tables.iter().find(|(known, _)| *known == name);
+                let (_, bytes) =
+                    found.ok_or_else(|| missing(format!("there is no table `{name}`"), "pass it under this name"))?;
+                Limit::TABLE.check_size(bytes.len() as u64).map_err(|error| error.problem(name))?;
+                Ok((bytes.to_vec(), name.to_owned()))
+            }
+            #[cfg(feature = "files")]
+            MemberTables::Folder(folder) => {
+                let path = folder.join(name);
+                let shown = path.display().to_string();
+                if !path.is_file() {
+                    return Err(
+                        missing(format!("there is no table `{shown}`"), "the path is relative to the scenario's folder").into()
+                    );
+                }
+                Ok((crate::input::read_table(&path, &shown)?, shown))
+            }
+        }
+    }
+}
+
+/// Returns the document after the given edits, what it says as far as it can be read, and what is wrong with the rest.
+pub fn read_scenario<'t>(
+    shown: &'t str,
+    text: &'t str,
+    tables: MemberTables,
+    sets: &'t [(String, String)],
+) -> Result<(Document<'t>, ScenarioFile, Vec<Problem>), Problems> {
+    let mut document = set::edited(shown, text, sets)?;
+    let retired = retired::remove(&mut document);
+    let (mut file, mut problems) = read::read(&document)?;
+    report::extend(&mut problems, Severity::Warning, retired.into_iter().chain(ambiguity::doubtful(&document)));
+    load_member_tables(tables, &document, &mut file, &mut problems);
+    // With a rule that an edit took out there is nothing to compare; one that never was there is a slip.
+    let before = LazyCell::new(|| Document::parse(shown, text).ok().filter(|_| !sets.is_empty()));
+    let was_there = |path: &str| before.as_ref().is_some_and(|before| before.says(path));
+    let is_off =
+        |path: &str| file.changes.0.iter().any(|(name, change)| change.never && path.strip_prefix("changes.") == Some(name));
+    file.without.retain(|path| (document.says(path) || !was_there(path)) && !is_off(path));
+    // Likewise, the display name of a stage goes with the stage.
+    file.names.retain(|name, _| has_part(&document, name) || !before.as_ref().is_some_and(|before| has_part(before, name)));
+    Ok((document, file, problems))
+}
+
+/// Whether a document has a group, body, cell, stream, kind of decision, change or stage of this name.
+fn has_part(document: &Document, name: &str) -> bool {
+    let is_entry = |section: &&str| document.names(section).iter().any(|entry| entry == name);
+    let is_stage = |kind: &String| document.says(&format!("decisions.\"{kind}\".route.\"{name}\""));
+    ["people", "bodies", "cells", "proposals", "decisions", "changes"].iter().any(is_entry)
+        || document.names("decisions").iter().any(is_stage)
+}
+
+/// Puts the rows of every table in place of its name, and adds what is wrong with the tables to `problems`.
+fn load_member_tables(tables: MemberTables, document: &Document, file: &mut ScenarioFile, problems: &mut Vec<Problem>) {
+    let mut n_rows = 0;
+    for (name, group) in &mut file.people.0 {
+        let Some(csv) = &group.table else {
+            let problem = || document.at(&format!("people.{name}.columns"), "expected a `table` for these columns, found none");
+            group.columns.iter().for_each(|_| report::add(problems, problem().hint("name the table, or remove `columns`")));
+            continue;
+        };
+        let place = format!("people.{name}.table");
+        let wrong = |message: String, hint: &str| document.at(&place, message).hint(hint);
+        if n_rows > MAX_ROWS || report::is_full(problems, Severity::Error) {
+            return;
+        }
+        let table = if group.members.is_empty() {
+            tables.read(csv, &wrong)
+        } else {
+            Err(wrong("a group has a `table` or `members`, not both".into(), "remove one of the two").into())
+        };
+        let decode = |(bytes, shown): (_, String)| members::decode(bytes, &shown, &group.columns.take().unwrap_or_default());
+        let found = match table.map_err(|problems| problems.0).and_then(decode) {
+            Ok((members, _)) if n_rows + members.len() > MAX_ROWS => {
+                n_rows += members.len();
+                let message = format!("expected at most {MAX_ROWS} rows in all tables together, found {n_rows} with this one");
+                vec![wrong(message, "describe the smallest holders as a group with a `count`")]
+            }
+            Ok((members, warnings)) => {
+                n_rows += members.len();
+                (group.members, group.table) = (members, None);
+                warnings
+            }
+            Err(found) => found,
+        };
+        found.into_iter().for_each(|problem| report::add(problems, problem));
+    }
+}
+
+/// Returns the resolved text of the shipped partnership after some edits.
+#[cfg(test)]
+pub(crate) fn partnership(edits: &[(&str, &str)]) -> String {
+    let edits: Vec<_> = edits.iter().map(|(path, value)| ((*path).to_owned(), (*value).to_owned())).collect();
+    let text = std::fs::read_to_string("../../scenarios/partnership.toml").expect("a shipped scenario");
+    let (_, mut file, _) = read_scenario("partnership", &text, MemberTables::None, &edits).expect("the edits are valid");
+    crate::defaults::fill(&mut file);
+    crate::syntax::write::write(file)
+}
