@@ -10,7 +10,7 @@ const AMOUNT_KEYS: &str = "pledge purse tokens size cost_above cost_at_most refe
                        for_weight participation_weight sum day_rate holding gives bribe";
 
 /// How to write a number; both ways where it has two meanings. `None` if it is no number.
-pub fn plainly(text: &str) -> Option<String> {
+pub fn unambiguous_form(text: &str) -> Option<String> {
     Some(match Figure::read(text)? {
         Figure::One(number, _) => format!("write `{number}`"),
         Figure::Two(whole, _, behind) => {
@@ -25,7 +25,7 @@ pub fn plainly(text: &str) -> Option<String> {
 pub fn without_unit(text: &str) -> Option<String> {
     let (number, unit) = text.split_at(text.find(|letter: char| letter.is_alphabetic() || letter == '%')?);
     let is_currency = (3..=4).contains(&unit.len()) && unit.bytes().all(|byte| byte.is_ascii_uppercase());
-    plainly(number.trim_end()).filter(|_| is_currency || unit == "%")
+    unambiguous_form(number.trim_end()).filter(|_| is_currency || unit == "%")
 }
 
 /// Whether a key counts money or votes.

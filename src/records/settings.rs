@@ -1,7 +1,7 @@
 //! Reads the TOML files that go with a record: mappings and rules.
 
 use folkmoot_model::input::read_toml;
-use folkmoot_model::scenario::{Document, Problem, Problems, doubtful, unreadable};
+use folkmoot_model::scenario::{Document, Problem, Problems, ambiguity_warnings, unreadable};
 use serde::de::DeserializeOwned;
 use std::io::{Error, ErrorKind};
 use std::path::Path;
@@ -26,6 +26,6 @@ pub fn parse<T: DeserializeOwned>(name: &str, text: &str, hint: &str) -> Result<
         let problem = document.worded(&error, None);
         Problem { hint: problem.hint.clone().or(Some(hint.to_owned())), ..problem }
     })?;
-    let doubt = doubtful(&document).next();
+    let doubt = ambiguity_warnings(&document).next();
     doubt.map_or(Ok(parsed), |doubt| Err(Problem { severity: folkmoot_model::scenario::Severity::Error, ..doubt }.into()))
 }

@@ -1,7 +1,7 @@
 //! `trace` and `explain` on rules and members that change.
 
 use folkmoot::engine::Simulation;
-use folkmoot::scenario::{Scenario, Warrant};
+use folkmoot::scenario::{Basis, Scenario};
 use folkmoot::story::{Focus, Names, Teller, constitution};
 use std::path::Path;
 
@@ -162,5 +162,5 @@ fn the_numbers_in_the_edits_of_a_change_have_paths_that_can_be_set() {
     let (frozen, _) = Scenario::load_with(file, &edits).unwrap_or_else(|problems| panic!("{problems}"));
     assert!(window.by_author && explain(&frozen).contains("9 days"));
     let values = frozen.stipulations(file, &edits).unwrap_or_else(|problems| panic!("{problems}"));
-    assert!(values.iter().any(|value| value.path == "audit.finds" && value.warrant == Warrant::Author));
+    assert!(values.iter().any(|value| value.path == "audit.finds" && value.warrant == Basis::Author));
 }

@@ -5,7 +5,7 @@
 //! scenario says is tried before what it could say besides.
 
 use folkmoot::experiment::dead::{Baseline, Liveness};
-use folkmoot::scenario::{Knob, places};
+use folkmoot::scenario::{Variation, places};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -45,8 +45,8 @@ fn shipped() -> Vec<PathBuf> {
 struct Shown {
     name: String,
     baseline: Baseline,
-    said: Vec<Knob>,
-    unsaid: Vec<Knob>,
+    said: Vec<Variation>,
+    unsaid: Vec<Variation>,
 }
 
 fn shown(path: &Path) -> Shown {
@@ -65,11 +65,11 @@ struct Found {
 
 impl Found {
     /// Whether this parameter is in a place that has not moved yet.
-    fn wants(&self, knob: &Knob) -> bool {
+    fn wants(&self, knob: &Variation) -> bool {
         knob.places.iter().any(|place| !self.moved.contains(place))
     }
 
-    fn note(&mut self, shown: &Shown, knob: &Knob, verdict: &Liveness) {
+    fn note(&mut self, shown: &Shown, knob: &Variation, verdict: &Liveness) {
         match verdict {
             Liveness::Moved(_) => self.moved.extend(knob.places.iter().cloned()),
             Liveness::Still => {
@@ -137,7 +137,7 @@ fn what_is_listed_as_without_effect_is_there_and_has_none() {
     for (place, other, why) in STILL {
         assert!(all.iter().any(|known| known == place), "{place} is no longer in the schema");
         let path = place.rsplit('.').next().unwrap_or(place).to_owned();
-        let knob = Knob { path, found: String::new(), others: vec![(*other).to_owned()], places: Vec::new() };
+        let knob = Variation { path, found: String::new(), others: vec![(*other).to_owned()], places: Vec::new() };
         let verdict = shown.baseline.vary(&knob).verdict;
         assert!(matches!(verdict, Liveness::Still | Liveness::Refused), "{place} moves something, and is listed because {why}");
     }

@@ -4,7 +4,7 @@ use crate::cli::{Place, code, stderr, stdout};
 use folkmoot::engine::Simulation;
 use folkmoot::event::{Event, Outcome};
 use folkmoot::rules::Ending;
-use folkmoot::scenario::{Scenario, Warrant, knobs};
+use folkmoot::scenario::{Basis, Scenario, knobs};
 use folkmoot::story::constitution::{Destination, flowcharts};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -87,7 +87,7 @@ fn every_number_of_a_scenario_has_a_warrant() {
         for number in Scenario::load_with_parameters(&path, &[]).expect("it is sound").1 {
             let told = all.iter().find(|one| format!("{}.", number.path).starts_with(&format!("{}.", one.path)));
             assert_eq!(
-                told.map(|one| one.warrant == Warrant::Author),
+                told.map(|one| one.warrant == Basis::Author),
                 Some(number.by_author),
                 "{}: {}",
                 scenario.name,
@@ -98,10 +98,10 @@ fn every_number_of_a_scenario_has_a_warrant() {
     let path = Path::new("scenarios/partnership.toml");
     let all = Scenario::load(path).and_then(|scenario| scenario.stipulations(path, &[])).expect("it is sound");
     for (path, warrant, has_evidence) in [
-        ("people.core.theta", Warrant::Assumption, false),
-        ("vigilance.candour", Warrant::Assumption, true),
-        ("adversary.discovery", Warrant::Literature, true),
-        ("exit.penalty", Warrant::Convention, false),
+        ("people.core.theta", Basis::Assumption, false),
+        ("vigilance.candour", Basis::Assumption, true),
+        ("adversary.discovery", Basis::Literature, true),
+        ("exit.penalty", Basis::Convention, false),
     ] {
         let told = all.iter().find(|one| one.path == path).map(|one| (one.warrant, !one.evidence.is_empty()));
         assert_eq!(told, Some((warrant, has_evidence)), "{path}");

@@ -11,6 +11,7 @@ mod group;
 mod limits;
 pub(crate) mod load;
 mod membership;
+mod old_names;
 mod organisation;
 mod preset;
 #[cfg(feature = "files")]
@@ -33,6 +34,7 @@ pub use group::{Group, Member};
 pub use limits::Approvers;
 pub use load::Template;
 pub use membership::Membership;
+pub use old_names::*;
 pub use organisation::{Adversary, InsiderOffice, Organisation, Protest};
 pub use outlook::Outlook;
 pub use preset::{PRESETS, Preset};
@@ -45,21 +47,21 @@ pub use spending::SpendingControl;
 pub use timing::Timing;
 pub use versions::Versions;
 
-pub use folkmoot_parser::ambiguous_numbers::{has_two_meanings, is_thousands, plainly};
+pub use folkmoot_parser::ambiguous_numbers::{has_two_meanings, is_thousands, unambiguous_form};
 pub use folkmoot_parser::diagnostics::error_messages::nearest_or_all;
 pub use folkmoot_parser::edits::{ChangeSet, Edits};
 pub use folkmoot_parser::file::adversary::{AdversaryFile, InsidersFile};
 pub use folkmoot_parser::file::people::{BenefitsFrom, Trust};
 pub use folkmoot_parser::file::token_amount::TokenAmount;
 pub use folkmoot_parser::file::work::Motivation;
-pub use folkmoot_parser::file::{Hours, Law, Length, MECHANISMS, Number, Positive, Seed, Space, Value, ratio_of};
+pub use folkmoot_parser::file::{DistributionSpec, Hours, Length, MECHANISMS, Number, Positive, Seed, Space, Value, ratio_of};
 pub use folkmoot_parser::parameters::catalogue::{CATALOGUE, PLACEHOLDERS, Term, inline};
 pub use folkmoot_parser::parameters::parameter::Parameter;
-pub use folkmoot_parser::parameters::provenance::{Stipulation, Warrant};
-pub use folkmoot_parser::parameters::variations::{Knob, NO_RUN_READS, knobs, places};
+pub use folkmoot_parser::parameters::provenance::{Basis, SourcedValue};
+pub use folkmoot_parser::parameters::variations::{METADATA_KEYS, Variation, knobs, places};
 pub use folkmoot_parser::problem::{Problem, Problems, Severity};
 pub use folkmoot_parser::quantity::{Scale, all_shown, number, quantity, shown, thousands_apart};
-pub use folkmoot_parser::register::{Chosen, NAMED_TWICE, Register, and_alike, repeated};
+pub use folkmoot_parser::register::{ColumnChoice, NAMED_TWICE, Register, and_alike, repeated};
 pub use folkmoot_parser::schema::json_schema;
 pub use folkmoot_parser::settings::{
     Among, Audit, BodyKind, Bounds, Budget, CaptureConditions, Complaints, Conditions, Convening, Dates, DayOfYear, Dismissal,
@@ -69,7 +71,7 @@ pub use folkmoot_parser::settings::{
 };
 #[doc(hidden)]
 pub use folkmoot_parser::settings::{Period, Reconvening, Schedule, SpecialMeetings};
-pub use folkmoot_parser::syntax::ambiguity::doubtful;
+pub use folkmoot_parser::syntax::ambiguity::ambiguity_warnings;
 pub use folkmoot_parser::syntax::document::{Document, Node, entries, split_path};
 pub use folkmoot_parser::syntax::set::{NONE, UNCHANGED, edited};
 pub use folkmoot_parser::syntax::write::portable;

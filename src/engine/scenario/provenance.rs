@@ -1,6 +1,6 @@
 //! Which values of a scenario its changes set, and which have something to act on.
 
-use super::{BodyKind, Problems, Scenario, Stipulation, Term};
+use super::{BodyKind, Problems, Scenario, SourcedValue, Term};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::exit::Takes;
 use folkmoot_base::rules::route::Judge;
@@ -13,7 +13,7 @@ impl Scenario {
     ///
     /// # Errors
     /// Everything that is wrong with the file or an edit.
-    pub fn stipulations(&self, path: &Path, sets: &[(String, String)]) -> Result<Vec<Stipulation>, Problems> {
+    pub fn stipulations(&self, path: &Path, sets: &[(String, String)]) -> Result<Vec<SourcedValue>, Problems> {
         let resolved = ResolvedScenario {
             name: &self.name,
             text: &self.resolved,

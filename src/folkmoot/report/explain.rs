@@ -1,6 +1,6 @@
 //! Reports of `folkmoot explain`: a rule set in plain English, and the differences between two rule sets.
 
-use crate::scenario::{Problems, Scenario, Stipulation};
+use crate::scenario::{Problems, Scenario, SourcedValue};
 use crate::story::constitution::{self, Chapter, Flowchart, Prospect, Redline, Shift};
 use serde::Serialize;
 use std::path::Path;
@@ -38,7 +38,7 @@ pub struct Annex {
     /// A diagram of each route.
     pub routes: Vec<Flowchart>,
     /// Every parameter's value and source.
-    pub values: Vec<Stipulation>,
+    pub values: Vec<SourcedValue>,
 }
 
 impl ExplainReport {

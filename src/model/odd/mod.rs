@@ -9,7 +9,7 @@ mod tables;
 
 use crate::markdown::{code_span, literal};
 use crate::metrics;
-use crate::scenario::{Body, BodyKind, Convening, Scenario, Stipulation};
+use crate::scenario::{Body, BodyKind, Convening, Scenario, SourcedValue};
 use crate::story::words::{length, list};
 use crate::story::{describe_insiders, plan_in_words};
 use folkmoot_base::rules::Asks;
@@ -21,7 +21,7 @@ use folkmoot_engine::description;
 ///
 /// * `stipulations`: its values, from [`Scenario::stipulations`].
 /// * `rules`: its routes in words, Markdown with headings of the fourth level.
-pub fn describe(scenario: &Scenario, stipulations: &[Stipulation], rules: &str) -> String {
+pub fn describe(scenario: &Scenario, stipulations: &[SourcedValue], rules: &str) -> String {
     let drawn = if scenario.people_fixed { "once for all replicates" } else { "anew in each replicate" };
     let input = "The model uses no input data to represent processes that vary in time.\n";
     let (first_step, newcomers) = match scenario.evolves() {

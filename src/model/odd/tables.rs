@@ -1,7 +1,7 @@
 //! The tables of the ODD description: every parameter with its value, meaning and source.
 
 use crate::markdown::{code_span, literal};
-use crate::scenario::{MECHANISMS, Scenario, Stipulation, Term, Warrant};
+use crate::scenario::{Basis, MECHANISMS, Scenario, SourcedValue, Term};
 use folkmoot_base::text::visible;
 
 /// A table in Markdown.
@@ -21,28 +21,28 @@ pub fn mechanisms(scenario: &Scenario) -> String {
 }
 
 /// A row for each key and warrant, with the values of all who have it, and what the options among them mean.
-pub fn parameters(stipulations: &[Stipulation]) -> String {
-    let row = |alike: Vec<&Stipulation>| {
-        let Stipulation { term, warrant, evidence, .. } = alike[0];
+pub fn parameters(stipulations: &[SourcedValue]) -> String {
+    let row = |alike: Vec<&SourcedValue>| {
+        let SourcedValue { term, warrant, evidence, .. } = alike[0];
         let is_chosen =
             |option: &&Term| alike.iter().any(|stipulation| stipulation.value.split([' ', '"']).any(|word| word == option.name));
         let chosen = term.options.iter().filter(|_| !term.is_random()).filter(is_chosen);
         let chosen: String = chosen.map(|option| format!(" `{}`: {}", option.name, option.meaning)).collect();
         let warrant = match warrant {
-            Warrant::Author => "scenario",
-            Warrant::Convention => "default",
-            Warrant::Assumption => "default, assumed",
-            Warrant::Literature => "default, from the literature",
+            Basis::Author => "scenario",
+            Basis::Convention => "default",
+            Basis::Assumption => "default, assumed",
+            Basis::Literature => "default, from the literature",
         };
         let source = if evidence.is_empty() { warrant.to_owned() } else { format!("{warrant}: {evidence}") };
         vec![
-            code_span(Stipulation::key(&alike)),
-            Stipulation::format_values_with(&alike, stipulations, code_span, literal),
+            code_span(SourcedValue::key(&alike)),
+            SourcedValue::format_values_with(&alike, stipulations, code_span, literal),
             format!("{}{chosen}", term.meaning),
             source,
         ]
     };
-    let rows = Stipulation::by_key(stipulations.iter().filter(|stipulation| stipulation.applies)).into_iter().map(row);
+    let rows = SourcedValue::by_key(stipulations.iter().filter(|stipulation| stipulation.applies)).into_iter().map(row);
     "The source `scenario` means that the author set it, on evidence that is the author's to give.\n`assumed` means that no source \
      measures it. Parameters with nothing to act on are left out.\n\n"
         .to_owned()

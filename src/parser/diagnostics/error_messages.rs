@@ -1,6 +1,6 @@
 //! Rewrites parser errors in the project's form: place, value found, what was expected, and a hint.
 
-use crate::ambiguous_numbers::{has_two_meanings, plainly, without_unit};
+use crate::ambiguous_numbers::{has_two_meanings, unambiguous_form, without_unit};
 
 /// The message of a deserialiser, reworded, and a way out if there is one. Our own messages carry it on a second line.
 pub fn reworded(message: &str) -> (String, Option<String>) {
@@ -26,7 +26,7 @@ pub fn reworded(message: &str) -> (String, Option<String>) {
             let number = quoted.filter(|_| wants_number);
             let hint = number.and_then(|text| match text.parse::<f64>() {
                 Ok(number) if number.is_finite() && !has_two_meanings(text) => Some(format!("remove the quotes: `{text}`")),
-                _ => plainly(text).or_else(|| without_unit(text)),
+                _ => unambiguous_form(text).or_else(|| without_unit(text)),
             });
             let hint = hint.or_else(|| braces_hint(found, expected).map(str::to_owned));
             return (format!("expected {}, found {}", simplify_expected_text(expected), simplify_found_text(found)), hint);

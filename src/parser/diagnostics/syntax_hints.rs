@@ -3,7 +3,7 @@
 //! The parser reports where it failed, but seldom why. This checks the line for curly quotes, a colon for an equals sign, or
 //! unquoted text.
 
-use crate::ambiguous_numbers::{is_counted, plainly, without_unit};
+use crate::ambiguous_numbers::{is_counted, unambiguous_form, without_unit};
 use std::ops::Range;
 
 /// A slip: where it is, what was expected and found, and what to write instead.
@@ -226,7 +226,7 @@ impl<'t> MaskedLine<'t> {
             return None;
         }
         let key = code[..from].trim_end_matches([' ', '\t', '=']).rsplit(['{', ',', '.', ' ', '\t']).next().unwrap_or_default();
-        let number = without_unit(written).filter(|_| is_counted(key) && plainly(written).is_none());
+        let number = without_unit(written).filter(|_| is_counted(key) && unambiguous_form(written).is_none());
         let (message, hint) = match number {
             Some(hint) => (format!("expected a number, found `{written}`"), hint),
             None => diagnose_value(value, written)?,
@@ -268,7 +268,7 @@ fn diagnose_value(code: &str, written: &str) -> Option<(String, String)> {
     let number = code.replace(['_', ' '], "");
     let message = |expected: &str| format!("expected {expected}, found `{written}`");
     let is_plain = code.replace('_', "").parse::<f64>().is_ok();
-    if let Some(hint) = plainly(written).filter(|_| !is_plain) {
+    if let Some(hint) = unambiguous_form(written).filter(|_| !is_plain) {
         return Some((message(if code.contains(',') { "a number without a comma" } else { "a number in plain digits" }), hint));
     }
     if number.starts_with('.') && number.len() > 1 && number[1..].bytes().all(|byte| byte.is_ascii_digit()) {

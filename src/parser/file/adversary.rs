@@ -1,6 +1,6 @@
 //! File format of the adversary, who tries to capture the organisation.
 
-use super::distribution::Law;
+use super::distribution::DistributionSpec;
 use super::{default_days, work};
 use crate::attack::{Move, Pick};
 use folkmoot_base::units::Money;
@@ -27,10 +27,10 @@ pub struct AdversaryFile {
     /// Merit of the work that an inflated proposal uses as cover, before the loss from diverted money. Default: that of honest
     /// work, assumed.
     #[serde(default = "work::default_merit")]
-    pub merit: Law,
+    pub merit: DistributionSpec,
     /// Risk of the adversary's proposals, from 0. Default: that of honest work, assumed.
     #[serde(default = "work::default_risk")]
-    pub risk: Law,
+    pub risk: DistributionSpec,
     /// Mean time until diverted money is discovered if nobody reports it. Above 0. Default: 1 year; half of the frauds detected
     /// in organisations are detected within 12 to 14 months (ACFE 2020, 2024).
     #[serde(default = "default_days::<365>")]

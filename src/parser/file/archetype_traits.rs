@@ -3,7 +3,7 @@
 //! All numbers are **assumed**: no source measures them. Vary them in a sensitivity analysis before relying on them.
 
 use super::archetype::Archetype;
-use super::{Attention, BenefitsFrom, Law, Length, NonNegative, Number, Rate, Traits};
+use super::{Attention, BenefitsFrom, DistributionSpec, Length, NonNegative, Number, Rate, Traits};
 use folkmoot_base::dice::Distribution;
 use folkmoot_base::units::Ratio;
 
@@ -28,7 +28,7 @@ impl Archetype {
     /// What such a party is like.
     pub fn traits(self) -> Traits {
         let TraitDefaults(count, days, context, theta, alpha, rho, stake, own_benefit, [mean, sd], omega) = self.trait_defaults();
-        let fixed = |number| Some(Law(Distribution::Fixed(number)));
+        let fixed = |number| Some(DistributionSpec(Distribution::Fixed(number)));
         let is_core = self == Archetype::CoreTeamMember;
         Traits {
             attention: Some(Attention::Rate(Rate { count, within: Length::days(days) })),
@@ -43,7 +43,7 @@ impl Archetype {
             benefits_from: Some(if is_core { BenefitsFrom::Everything } else { BenefitsFrom::OwnCell }),
             ideal: Some(Vec::new()),
             ideal_spread: Some(NonNegative(0.25)),
-            exit_threshold: Some(Law(Distribution::Normal { mean, sd })),
+            exit_threshold: Some(DistributionSpec(Distribution::Normal { mean, sd })),
             omega: Some(Ratio::percent(omega)),
             pledge: fixed(0.0),
             tokens: fixed(0.0),

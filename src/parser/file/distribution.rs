@@ -10,14 +10,14 @@ use serde::ser::{Serialize, Serializer};
 use std::borrow::Cow;
 use std::fmt;
 
-/// A number or a law.
+/// A number, or a distribution to draw it from, as a file writes it.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Law(pub Distribution);
+pub struct DistributionSpec(pub Distribution);
 
-impl Law {
+impl DistributionSpec {
     /// Returns the distribution of a member trait. Defaults have been filled in, so none is absent.
     #[doc(hidden)]
-    pub fn to_distribution(law: Option<Law>) -> Distribution {
+    pub fn to_distribution(law: Option<DistributionSpec>) -> Distribution {
         law.map_or(Distribution::Fixed(0.0), |law| law.0)
     }
 }
@@ -29,7 +29,7 @@ pub enum Attention {
     /// `"1 item per week"`.
     Rate(Rate),
     /// Items a day.
-    Law(Law),
+    Distribution(DistributionSpec),
 }
 
 impl Attention {
@@ -37,7 +37,7 @@ impl Attention {
     pub fn per_day(self) -> Distribution {
         match self {
             Attention::Rate(rate) => Distribution::Fixed(rate.per_day()),
-            Attention::Law(law) => law.0,
+            Attention::Distribution(law) => law.0,
         }
     }
 }
@@ -77,7 +77,7 @@ enum LawTable {
 }
 
 impl LawTable {
-    fn into_distribution<E: Error>(self) -> Result<Law, E> {
+    fn into_distribution<E: Error>(self) -> Result<DistributionSpec, E> {
         let law = match self {
             LawTable::Uniform([low, high]) if low.0 > high.0 => {
                 return Err(E::custom(format!("expected two bounds in order, found {} before {}", low.0, high.0)));
@@ -88,7 +88,7 @@ impl LawTable {
             LawTable::Exponential { mean } => Distribution::Exponential { mean: mean.0 },
             LawTable::Pareto { min, alpha } => Distribution::Pareto { min: min.0, alpha: alpha.0 },
         };
-        Ok(Law(law))
+        Ok(DistributionSpec(law))
     }
 
     fn from_distribution(law: Distribution) -> Option<LawTable> {
@@ -124,7 +124,7 @@ impl<'de> Visitor<'de> for DistributionVisitor {
     fn visit_f64<E: Error>(self, found: f64) -> Result<Attention, E> {
         match Number::new(found) {
             _ if self.allows_rate && found < 0.0 => Err(Rate::refused(&found)),
-            Some(number) => Ok(Attention::Law(Law(Distribution::Fixed(number.0)))),
+            Some(number) => Ok(Attention::Distribution(DistributionSpec(Distribution::Fixed(number.0)))),
             None => Err(outside(found, "a number or a distribution")),
         }
     }
@@ -139,17 +139,17 @@ impl<'de> Visitor<'de> for DistributionVisitor {
         if map.next_key::<IgnoredAny>()?.is_some() {
             return Err(A::Error::custom("expected one distribution, found more than one"));
         }
-        table.into_distribution().map(Attention::Law)
+        table.into_distribution().map(Attention::Distribution)
     }
 }
 
-impl<'de> Deserialize<'de> for Law {
+impl<'de> Deserialize<'de> for DistributionSpec {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_any(DistributionVisitor { allows_rate: false }).map(|value| Law(value.per_day()))
+        deserializer.deserialize_any(DistributionVisitor { allows_rate: false }).map(|value| DistributionSpec(value.per_day()))
     }
 }
 
-impl Serialize for Law {
+impl Serialize for DistributionSpec {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         match LawTable::from_distribution(self.0) {
             Some(table) => table.serialize(serializer),
@@ -164,7 +164,7 @@ impl<'de> Deserialize<'de> for Attention {
     }
 }
 
-impl JsonSchema for Law {
+impl JsonSchema for DistributionSpec {
     fn schema_name() -> Cow<'static, str> {
         "Law".into()
     }

@@ -19,7 +19,7 @@ pub mod work;
 
 pub use adversary::AdversaryFile;
 pub use changes::{AmendmentFile, ChangeFile};
-pub use distribution::{Attention, Law};
+pub use distribution::{Attention, DistributionSpec};
 pub use folkmoot_base::written::{Length, NonNegative, Number, Positive, Rate, Seed, ratio_of};
 pub use people::{BenefitsFrom, GroupFile, MemberFile, Traits};
 pub use protest::ProtestFile;

@@ -1,7 +1,7 @@
 //! File format of groups and cell members.
 
 use super::default_percent;
-use super::distribution::{Attention, Law};
+use super::distribution::{Attention, DistributionSpec};
 use super::token_amount::TokenAmount;
 use crate::file::archetype::Archetype;
 use crate::settings::{Dues, Lending, Tranches};
@@ -140,10 +140,10 @@ people! {
     alone: bool,
     /// How much a member knows about the subject of proposals, from 0 (nothing) to 1 (everything). Default: the archetype's,
     /// assumed.
-    context: Law,
+    context: DistributionSpec,
     /// How bad a proposal must look before a member objects, in standard deviations of merit. Default: the
     /// archetype's, assumed.
-    theta: Law,
+    theta: DistributionSpec,
     /// How far from zero a member's judgement must be before the member takes a side, in units of merit. Default: 0, assumed.
     tolerance: NonNegative,
     /// Ambiguity aversion, no unit, from 0. Default: the archetype's, assumed.
@@ -165,20 +165,20 @@ people! {
     trust: Number,
     /// A member leaves when satisfaction, minus the reasons to leave in `[feelings]`, falls below this level, in units of merit.
     /// Default: the archetype's, assumed.
-    exit_threshold: Law,
+    exit_threshold: DistributionSpec,
     /// How fast satisfaction adapts to outcomes, 0 to 1 per completed piece of work. Default: the archetype's, assumed.
     omega: Ratio,
     /// Level of satisfaction below which a member withholds the next instalment, in units of merit. Default: the mean exit
     /// threshold plus 0.1, assumed.
     renewal: Number,
     /// Money that each member pledges, in currency units. Default: 0.
-    pledge: Law,
+    pledge: DistributionSpec,
     /// Instalments in which the pledge is paid. Absent: all of it at the start.
     tranches: Tranches,
     /// Cell that has first call on the member's money, if `[exit]` has `charged = "earmarked"`. Absent: no earmark.
     earmark: String,
     /// Voting tokens that each member holds, in votes. Default: 0.
-    tokens: Law,
+    tokens: DistributionSpec,
     /// Private money that a member can stake in disputes and on objections, in currency units. Default: 0.
     purse: NonNegative,
 }
@@ -244,7 +244,7 @@ pub struct MemberFile {
 }
 
 /// A funder keeps its next tranche a little before it would leave. Where the law has no mean, its median stands in.
-fn default_renewal_threshold(exit_threshold: Law) -> Number {
+fn default_renewal_threshold(exit_threshold: DistributionSpec) -> Number {
     let (mean, _) = exit_threshold.0.moments();
     let middle = if mean.is_finite() { mean } else { exit_threshold.0.median() };
     // Six decimals: no more than a person would write.

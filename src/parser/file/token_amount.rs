@@ -3,7 +3,7 @@
 //! Registers of tokens count in the smallest unit, often the 10^18th part of one, which no float and no integer of the file format
 //! holds. Such a number is written as a text.
 
-use crate::ambiguous_numbers::{has_two_meanings, plainly};
+use crate::ambiguous_numbers::{has_two_meanings, unambiguous_form};
 use num_bigint::BigUint;
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::de::{Deserialize, Deserializer, Error, Visitor};
@@ -101,7 +101,7 @@ impl<'de> Deserialize<'de> for TokenAmount {
                 parse_amount(&number.to_string())
             }
             fn visit_str<E: Error>(self, text: &str) -> Result<TokenAmount, E> {
-                match plainly(text) {
+                match unambiguous_form(text) {
                     Some(hint) if has_two_meanings(text) || TokenAmount::parse(text).is_none() => {
                         Err(E::custom(format!("expected {}, found `{text}`\n{hint}", TokenAmount::EXPECTED)))
                     }

@@ -1,6 +1,6 @@
 //! File format of bodies, cells and proposal streams.
 
-use super::distribution::Law;
+use super::distribution::DistributionSpec;
 use super::meetings::MeetsFile;
 use super::people::Traits;
 use super::{ByName, default_percent};
@@ -156,17 +156,17 @@ pub struct WorkFile {
     /// Rate at which ideas for proposals arise, as a Poisson process: `"2 per month"`, or a number per day.
     pub arrivals: Rate,
     /// Cost of a proposal, in currency units.
-    pub size: Law,
+    pub size: DistributionSpec,
     /// Kind of decision under which the proposals are submitted. Default: `operational`.
     #[serde(default = "default_decision_kind")]
     pub kind: String,
     /// Merit, in standard deviations of honest merit. Default: normal with mean 0.5 and deviation 1, assumed: about a third of
     /// the ideas then do harm, and a fifth of what a selective proposer submits.
     #[serde(default = "default_merit")]
-    pub merit: Law,
+    pub merit: DistributionSpec,
     /// Risk of a proposal, from 0. Default: exponential with mean 0.3, assumed.
     #[serde(default = "default_risk")]
-    pub risk: Law,
+    pub risk: DistributionSpec,
     /// Whether a proposer withholds ideas that the proposer judges to be bad. Default: true.
     #[serde(default = "default_selective")]
     pub selective: bool,
@@ -199,13 +199,13 @@ pub struct ProposalsFile {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub day: Option<u32>,
     /// Cost of a proposal, in currency units.
-    pub size: Law,
+    pub size: DistributionSpec,
     /// Merit, in standard deviations of honest merit. Default: normal with mean 0.5 and deviation 1, assumed.
     #[serde(default = "default_merit")]
-    pub merit: Law,
+    pub merit: DistributionSpec,
     /// Risk of a proposal, from 0. Default: exponential with mean 0.3, assumed.
     #[serde(default = "default_risk")]
-    pub risk: Law,
+    pub risk: DistributionSpec,
     /// Whether a proposer withholds ideas that the proposer judges to be bad. Default: true.
     #[serde(default = "default_selective")]
     pub selective: bool,
@@ -267,11 +267,11 @@ fn default_drift() -> NonNegative {
 pub(super) fn default_decision_kind() -> String {
     "operational".into()
 }
-pub(super) fn default_merit() -> Law {
-    Law(Distribution::Normal { mean: 0.5, sd: 1.0 })
+pub(super) fn default_merit() -> DistributionSpec {
+    DistributionSpec(Distribution::Normal { mean: 0.5, sd: 1.0 })
 }
-pub(super) fn default_risk() -> Law {
-    Law(Distribution::Exponential { mean: 0.3 })
+pub(super) fn default_risk() -> DistributionSpec {
+    DistributionSpec(Distribution::Exponential { mean: 0.3 })
 }
 fn default_selective() -> bool {
     true

@@ -67,7 +67,7 @@ pub fn read_scenario<'t>(
     let mut document = set::edited(shown, text, sets)?;
     let retired = retired::remove(&mut document);
     let (mut file, mut problems) = read::read(&document)?;
-    report::extend(&mut problems, Severity::Warning, retired.into_iter().chain(ambiguity::doubtful(&document)));
+    report::extend(&mut problems, Severity::Warning, retired.into_iter().chain(ambiguity::ambiguity_warnings(&document)));
     load_member_tables(tables, &document, &mut file, &mut problems);
     // With a rule that an edit took out there is nothing to compare; one that never was there is a slip.
     let before = LazyCell::new(|| Document::parse(shown, text).ok().filter(|_| !sets.is_empty()));

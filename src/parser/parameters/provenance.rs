@@ -10,7 +10,7 @@ use toml::de::DeValue;
 
 /// One value of a scenario.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-pub struct Stipulation {
+pub struct SourcedValue {
     /// Dotted path, as in `--set`.
     pub path: String,
     /// As in TOML; of a table of members, how many rows it has.
@@ -18,7 +18,7 @@ pub struct Stipulation {
     /// What it means, with unit and range.
     pub meaning: &'static str,
     /// Why it has this value.
-    pub warrant: Warrant,
+    pub warrant: Basis,
     /// Published figures that bear on the default; empty for none.
     pub evidence: &'static str,
     /// `false` where the scenario lacks what it acts on. That others move a result is for a sensitivity analysis to show.
@@ -31,7 +31,7 @@ pub struct Stipulation {
 /// Why a value is what it is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Warrant {
+pub enum Basis {
     /// The scenario says it.
     Author,
     /// A default that claims nothing of the world: no quorum, no pledge.
@@ -47,41 +47,41 @@ const LABEL_KEYS: [&str; 5] = ["question", "title", "currency", "without", "name
 
 impl Term {
     /// Returns the basis of the default of this key.
-    pub fn warrant(&'static self) -> Warrant {
-        warrant_of(&self.default).0
+    pub fn warrant(&'static self) -> Basis {
+        basis_of(&self.default).0
     }
 }
 
-impl Stipulation {
+impl SourcedValue {
     /// Those of one key and warrant together, in the order in which they first come.
-    pub fn by_key<'p>(all: impl Iterator<Item = &'p Stipulation>) -> Vec<Vec<&'p Stipulation>> {
+    pub fn by_key<'p>(all: impl Iterator<Item = &'p SourcedValue>) -> Vec<Vec<&'p SourcedValue>> {
         group_alike(all, |one, other| one.has_same_key(other) && one.warrant == other.warrant)
     }
 
     /// The path of some that have one key, with `*` where they differ.
-    pub fn key<'p>(alike: &[&'p Stipulation]) -> &'p str {
+    pub fn key<'p>(alike: &[&'p SourcedValue]) -> &'p str {
         if alike.len() == 1 { &alike[0].path } else { &alike[0].term.path }
     }
 
     /// Their values, and whose each is unless `all` with that key have the same: `` `0.3` (board, staff); `0.5` (members) ``.
-    pub fn values(alike: &[&Stipulation], all: &[Stipulation]) -> String {
-        Stipulation::format_values_with(alike, all, |value| format!("`{value}`"), str::to_owned)
+    pub fn values(alike: &[&SourcedValue], all: &[SourcedValue]) -> String {
+        SourcedValue::format_values_with(alike, all, |value| format!("`{value}`"), str::to_owned)
     }
 
-    /// As [`Stipulation::values`], with the given formatting of each value and of each list of owners.
+    /// As [`SourcedValue::values`], with the given formatting of each value and of each list of owners.
     #[doc(hidden)]
     pub fn format_values_with(
-        alike: &[&Stipulation],
-        all: &[Stipulation],
+        alike: &[&SourcedValue],
+        all: &[SourcedValue],
         value: fn(&str) -> String,
         owners: fn(&str) -> String,
     ) -> String {
         let n_with_key = all.iter().filter(|other| other.has_same_key(alike[0])).count();
-        let owner = |stipulation: &&Stipulation| {
+        let owner = |stipulation: &&SourcedValue| {
             let names = stipulation.path.split('.').zip(stipulation.term.path.split('.')).filter(|(_, word)| *word == "*");
             names.map(|(name, _)| name).collect::<Vec<_>>().join(".")
         };
-        let told = |same: &Vec<&Stipulation>| match alike.len() == 1 || same.len() == n_with_key {
+        let told = |same: &Vec<&SourcedValue>| match alike.len() == 1 || same.len() == n_with_key {
             true => value(&same[0].value),
             false => format!("{} ({})", value(&same[0].value), owners(&same.iter().map(owner).collect::<Vec<_>>().join(", "))),
         };
@@ -89,7 +89,7 @@ impl Stipulation {
     }
 
     /// The members of a cell have the keys of any group.
-    fn has_same_key(&self, other: &Stipulation) -> bool {
+    fn has_same_key(&self, other: &SourcedValue) -> bool {
         let [own, others] = [self, other].map(|stipulation| stipulation.term.path.as_str());
         let of_people = |path: &'static str| path.strip_prefix("cells.*.people.").or(path.strip_prefix("people.*."));
         own == others || of_people(own).is_some_and(|key| of_people(others) == Some(key))
@@ -97,10 +97,10 @@ impl Stipulation {
 }
 
 fn group_alike<'p>(
-    all: impl Iterator<Item = &'p Stipulation>,
-    are_alike: fn(&Stipulation, &Stipulation) -> bool,
-) -> Vec<Vec<&'p Stipulation>> {
-    let mut groups: Vec<Vec<&Stipulation>> = Vec::new();
+    all: impl Iterator<Item = &'p SourcedValue>,
+    are_alike: fn(&SourcedValue, &SourcedValue) -> bool,
+) -> Vec<Vec<&'p SourcedValue>> {
+    let mut groups: Vec<Vec<&SourcedValue>> = Vec::new();
     for stipulation in all {
         match groups.iter_mut().find(|group| are_alike(group[0], stipulation)) {
             Some(group) => group.push(stipulation),
@@ -126,7 +126,7 @@ pub struct ResolvedScenario<'s> {
 
 impl ResolvedScenario<'_> {
     /// Returns every value with its basis. `author` is the file as it was written.
-    pub fn values(&self, author: &Document) -> Result<Vec<Stipulation>, Problems> {
+    pub fn values(&self, author: &Document) -> Result<Vec<SourcedValue>, Problems> {
         let mut text = self.text.to_owned();
         // An adversary pays prices that no file need mention.
         if let Some(prices) = self.prices
@@ -145,12 +145,12 @@ impl ResolvedScenario<'_> {
             let rows = node.get_ref().as_array().filter(|_| term.name == "members");
             let is_edited = author.says("under") && (self.is_set_by_a_change)(&path);
             let (warrant, evidence) = if author.says(&path) || is_edited || term.default.is_empty() {
-                (Warrant::Author, "")
+                (Basis::Author, "")
             } else {
-                warrant_of(&term.default)
+                basis_of(&term.default)
             };
             let value = rows.map_or_else(|| inline(node, &text), |rows| format!("{} rows", rows.len()));
-            Stipulation { applies: (self.is_in_use)(term, &path), path, value, meaning: &term.meaning, warrant, evidence, term }
+            SourcedValue { applies: (self.is_in_use)(term, &path), path, value, meaning: &term.meaning, warrant, evidence, term }
         };
         Ok(found.into_iter().map(stipulation).collect())
     }
@@ -172,12 +172,12 @@ fn add_leaves<'n, 't>(path: String, node: &'n Node<'t>, found: &mut Vec<(String,
 }
 
 /// What the documentation of a default rests it on: evidence is a sentence of its own, or a clause that ends in its source.
-fn warrant_of(default: &'static str) -> (Warrant, &'static str) {
+fn basis_of(default: &'static str) -> (Basis, &'static str) {
     let cited = default.split_once("; ").filter(|(_, clause)| clause.ends_with(")."));
     let evidence = cited.or(default.split_once(". ")).map_or("", |(_, evidence)| evidence);
     match (default.contains("assumed"), evidence) {
-        (true, _) => (Warrant::Assumption, evidence),
-        (false, "") => (Warrant::Convention, evidence),
-        (false, _) => (Warrant::Literature, evidence),
+        (true, _) => (Basis::Assumption, evidence),
+        (false, "") => (Basis::Convention, evidence),
+        (false, _) => (Basis::Literature, evidence),
     }
 }

@@ -14,11 +14,11 @@ use serde_json::{Map, Value};
 const ROOT_DEFINITION: &str = "ScenarioFile";
 
 /// Keys of a file that no run is told: the format, and how many runs there are.
-pub const NO_RUN_READS: [&str; 2] = ["schema", "replicates"];
+pub const METADATA_KEYS: [&str; 2] = ["schema", "replicates"];
 
 /// One parameter of a scenario, and other values to try.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Knob {
+pub struct Variation {
     /// Dotted path, as in `--set`.
     pub path: String,
     /// What stands there, as in TOML; empty if nothing does.
@@ -31,11 +31,11 @@ pub struct Knob {
 
 /// Every parameter that a resolved scenario says, in the order of the schema's names; with `absent`, those too that it leaves
 /// out and that one value can fill.
-pub fn knobs(resolved: &str, absent: bool) -> Vec<Knob> {
+pub fn knobs(resolved: &str, absent: bool) -> Vec<Variation> {
     let said: Value = toml::from_str(resolved).expect("a resolved scenario is TOML");
     let mut walk = VariationCollector { includes_absent_keys: absent, variations: Vec::new() };
     walk.visit_value(&SCHEMA, &said, &Location { path: String::new(), schema_paths: Vec::new() });
-    walk.variations.retain(|knob| !knob.others.is_empty() && !NO_RUN_READS.contains(&knob.path.as_str()));
+    walk.variations.retain(|knob| !knob.others.is_empty() && !METADATA_KEYS.contains(&knob.path.as_str()));
     walk.variations
 }
 
@@ -104,7 +104,7 @@ impl Location {
 
 struct VariationCollector {
     includes_absent_keys: bool,
-    variations: Vec<Knob>,
+    variations: Vec<Variation>,
 }
 
 impl VariationCollector {
@@ -196,7 +196,7 @@ impl VariationCollector {
     fn add_knob(&mut self, at: &Location, found: &Value, others: Vec<String>) {
         let found = if found.is_null() { String::new() } else { inline_toml(found) };
         let others = others.into_iter().filter(|other| *other != found).collect();
-        self.variations.push(Knob { path: at.path.clone(), found, others, places: at.schema_paths.clone() });
+        self.variations.push(Variation { path: at.path.clone(), found, others, places: at.schema_paths.clone() });
     }
 }
 
@@ -297,7 +297,7 @@ mod tests {
     use super::*;
     use crate::load::partnership;
 
-    fn of(path: &str) -> Option<Knob> {
+    fn of(path: &str) -> Option<Variation> {
         knobs(&partnership(&[]), false).into_iter().find(|knob| knob.path == path)
     }
 
@@ -323,7 +323,7 @@ mod tests {
     #[test]
     fn a_distribution_is_no_table_of_shares() {
         let all = knobs(&partnership(&[]), false);
-        let merit = |knob: &&Knob| knob.path.contains("merit.normal");
+        let merit = |knob: &&Variation| knob.path.contains("merit.normal");
         assert!(all.iter().any(|knob| merit(&knob)), "its mean and its deviation are varied");
         assert!(all.iter().filter(merit).all(|knob| !knob.path.ends_with("normal")), "not one for the other");
     }

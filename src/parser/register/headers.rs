@@ -26,16 +26,16 @@ const AMOUNT_COLUMNS: [&str; 3] = ["tokens", "weight", "pledge"];
 
 /// The columns that the user has chosen.
 #[derive(Clone, Copy)]
-pub struct Chosen<'c> {
+pub struct ColumnChoice<'c> {
     /// Pairs of a known column and the table's name for it, or `none`.
     pub columns: &'c [(&'c str, &'c str)],
     /// How to choose a column, for hints: `columns = { tokens = "Balance" }`.
     pub example: &'c str,
 }
 
-impl Chosen<'static> {
+impl ColumnChoice<'static> {
     /// No choice, with the example for a scenario.
-    pub const NONE: Chosen<'static> = Chosen { columns: &[], example: "columns = { tokens = \"Balance\" }" };
+    pub const NONE: ColumnChoice<'static> = ColumnChoice { columns: &[], example: "columns = { tokens = \"Balance\" }" };
 }
 
 /// Returns the name of a column in lower case, without blanks, punctuation or a currency in brackets.
@@ -50,7 +50,7 @@ pub(super) fn is_in_word_list(list: &str, key: &str) -> bool {
 }
 
 /// Rates a cell as the name of a column: a known or chosen name counts more than a synonym or a typo.
-pub(super) fn match_score(cell: &str, known: &[&str], chosen: Chosen) -> usize {
+pub(super) fn match_score(cell: &str, known: &[&str], chosen: ColumnChoice) -> usize {
     let is_exact = known.iter().chain(chosen.columns.iter().map(|(_, name)| name)).any(|name| name.eq_ignore_ascii_case(cell));
     // Quotes and separators in a cell mean that the line was split at the wrong mark.
     if is_exact { 3 } else { usize::from(!cell.contains(['"', ',', ';', '\t', '|']) && guess_column(cell, known).is_some()) * 2 }
@@ -66,7 +66,7 @@ fn guess_column<'w>(name: &str, known: &[&'w str]) -> Option<&'w str> {
 
 impl Register {
     /// Renames the columns that are chosen or recognised to their known names, and notes what was recognised.
-    pub(super) fn recognise_columns(&mut self, known: &[&str], chosen: Chosen) {
+    pub(super) fn recognise_columns(&mut self, known: &[&str], chosen: ColumnChoice) {
         self.apply_chosen_headings(chosen);
         let mut recognised: Vec<(usize, &str)> = self.handle_index_column().map(|at| (at, "name")).into_iter().collect();
         let has_amounts = AMOUNT_COLUMNS.iter().any(|word| known.contains(word) && self.column(word).is_some());
@@ -112,7 +112,7 @@ impl Register {
         recognised.into_iter().for_each(|(at, word)| self.names[at] = word.to_owned());
     }
 
-    fn apply_chosen_headings(&mut self, chosen: Chosen) {
+    fn apply_chosen_headings(&mut self, chosen: ColumnChoice) {
         for (word, _) in chosen.columns {
             self.ignored_columns.extend(self.column(word));
         }
@@ -178,7 +178,7 @@ impl Register {
             format!("{} and {last} are not read", names.join(", "))
         };
         let hint =
-            format!("columns that are read are {}; `{}` chooses others", error_messages::list(known), Chosen::NONE.example);
+            format!("columns that are read are {}; `{}` chooses others", error_messages::list(known), ColumnChoice::NONE.example);
         self.add_problem(None, Severity::Warning, self.heading_location(others[0]), message, &hint);
     }
 

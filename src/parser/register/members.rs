@@ -1,10 +1,10 @@
 //! Members of a group from a table beside the scenario.
 
-use super::{Chosen, Register};
+use super::{ColumnChoice, Register};
 use crate::diagnostics::error_messages;
 use crate::file::people::ColumnsFile;
 use crate::file::token_amount::TokenAmount;
-use crate::file::{Attention, Law, MemberFile, NonNegative, Number, Rate};
+use crate::file::{Attention, DistributionSpec, MemberFile, NonNegative, Number, Rate};
 use crate::problem::{Problem, Severity};
 use folkmoot_base::dice::Distribution;
 use folkmoot_base::units::Ratio;
@@ -27,7 +27,7 @@ pub fn decode(bytes: Vec<u8>, shown: &str, headings: &ColumnsFile) -> MembersRes
     let ColumnsFile { name, attention, context, theta, pledge, tokens } = headings;
     let pairs = COLUMNS.into_iter().zip([name, attention, context, theta, pledge, tokens]);
     let columns: Vec<(&str, &str)> = pairs.filter_map(|(column, heading)| Some((column, heading.as_deref()?))).collect();
-    let chosen = Chosen { columns: &columns, ..Chosen::NONE };
+    let chosen = ColumnChoice { columns: &columns, ..ColumnChoice::NONE };
     read_members(Register::decode(bytes, shown, &COLUMNS, chosen).map_err(|problems| problems.0)?, shown)
 }
 
@@ -83,7 +83,10 @@ fn read_cell<T>(register: &mut Register, at: (usize, usize), expected: &'static 
 }
 
 fn parse_attention(cell: &str) -> Option<Attention> {
-    let number = || NonNegative::new(cell.parse().ok()?).map(|number| Attention::Law(Law(Distribution::Fixed(number.0))));
+    let number = || {
+        NonNegative::new(cell.parse().ok()?)
+            .map(|number| Attention::Distribution(DistributionSpec(Distribution::Fixed(number.0))))
+    };
     Rate::parse(cell).map(Attention::Rate).or_else(number)
 }
 

@@ -22,7 +22,7 @@ use crate::table::TableText;
 #[cfg(feature = "files")]
 pub use design_points::PointTable;
 pub use errors::and_alike;
-pub use headers::Chosen;
+pub use headers::ColumnChoice;
 pub use names::repeated;
 
 use crate::diagnostics::error_messages;
@@ -78,25 +78,25 @@ impl Register {
     /// * `known`: columns that a table may have; one of them must be there.
     #[cfg(feature = "files")]
     pub fn read(path: &Path, shown: &str, known: &[&str]) -> Result<Register, Problems> {
-        Register::read_with(path, shown, known, Chosen::NONE)
+        Register::read_with(path, shown, known, ColumnChoice::NONE)
     }
 
     /// Reads a file like [`Register::read`], with the columns that the user has chosen.
     #[cfg(feature = "files")]
-    pub fn read_with(path: &Path, shown: &str, known: &[&str], chosen: Chosen) -> Result<Register, Problems> {
+    pub fn read_with(path: &Path, shown: &str, known: &[&str], chosen: ColumnChoice) -> Result<Register, Problems> {
         Register::decode(crate::input::read_table(path, shown)?, shown, known, chosen)
     }
 
-    fn decode(bytes: Vec<u8>, shown: &str, known: &[&str], chosen: Chosen) -> Result<Register, Problems> {
+    fn decode(bytes: Vec<u8>, shown: &str, known: &[&str], chosen: ColumnChoice) -> Result<Register, Problems> {
         let layout = Layout::decode(bytes, shown, &|cell| headers::match_score(cell, known, chosen), MAX_MEMBER_TABLE_SIZE)?;
         Register::from_member_layout(layout, known, chosen)
     }
 
     /// Reads a text with plain line feeds like [`Register::read`].
     pub fn parse(text: String, shown: &str, known: &[&str]) -> Result<Register, Problems> {
-        let score = |cell: &str| headers::match_score(cell, known, Chosen::NONE);
+        let score = |cell: &str| headers::match_score(cell, known, ColumnChoice::NONE);
         let layout = Layout::of(TableText::of_text(text, &score), shown, &score, MAX_MEMBER_TABLE_SIZE)?;
-        Register::from_member_layout(layout, known, Chosen::NONE)
+        Register::from_member_layout(layout, known, ColumnChoice::NONE)
     }
 
     fn new(layout: Layout) -> Register {
@@ -123,7 +123,7 @@ impl Register {
         }
     }
 
-    fn from_member_layout(layout: Layout, known: &[&str], chosen: Chosen) -> Result<Register, Problems> {
+    fn from_member_layout(layout: Layout, known: &[&str], chosen: ColumnChoice) -> Result<Register, Problems> {
         let is_recognised = layout.is_recognised;
         let mut register = Register::new(layout);
         if !is_recognised && !register.names.is_empty() && chosen.columns.is_empty() {

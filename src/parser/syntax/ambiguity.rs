@@ -1,7 +1,7 @@
 //! Warns of values in a TOML file that their author may have meant differently.
 
 use super::document::{Document, Node, entries};
-use crate::ambiguous_numbers::{has_two_meanings, is_counted, is_thousands, plainly};
+use crate::ambiguous_numbers::{has_two_meanings, is_counted, is_thousands, unambiguous_form};
 use crate::problem::Problem;
 use folkmoot_base::written::{Length, Rate};
 use std::ops::Range;
@@ -15,7 +15,7 @@ const RATE_NOUNS: &str =
 const UNITLESS_PARAMETERS: [&str; 2] = ["sigma", "alpha"];
 
 /// Returns a warning for every value that its author may have meant differently.
-pub fn doubtful(document: &Document) -> impl Iterator<Item = Problem> {
+pub fn ambiguity_warnings(document: &Document) -> impl Iterator<Item = Problem> {
     let mut found = Vec::new();
     document.root.iter().for_each(|(key, node)| collect_ambiguities(key.get_ref(), node, false, &mut found));
     found.into_iter().map(|(span, (message, hint))| document.problem(Some(span), message).hint(hint).warning())
@@ -43,7 +43,7 @@ type Ambiguity = (String, String);
 
 fn ambiguous_decimal(number: &str) -> Option<Ambiguity> {
     let read = number.trim_end_matches('0').trim_end_matches('.');
-    let hint = plainly(number).filter(|_| number.contains('.') && has_two_meanings(number))?;
+    let hint = unambiguous_form(number).filter(|_| number.contains('.') && has_two_meanings(number))?;
     Some((format!("`{number}` is read as {read}: the point is a decimal point"), hint))
 }
 
@@ -98,7 +98,7 @@ mod tests {
                     [cells.b]\nwork = { size = { lognormal = { median = 5.000, sigma = 1.250 } } }\n\
                     [cells.c]\nwork = { size = 1500.125 }\n[cells.d]\nwork = { size = 0.125 }\n";
         let document = Document::parse("a.toml", text).expect("it is TOML");
-        let mut places: Vec<String> = doubtful(&document).map(|problem| problem.place()).collect();
+        let mut places: Vec<String> = ambiguity_warnings(&document).map(|problem| problem.place()).collect();
         places.sort();
         assert_eq!(places, ["a.toml:3:10", "a.toml:5:23", "a.toml:7:42"]);
     }
@@ -123,7 +123,7 @@ mod tests {
             ("pledge = { uniform = [100,200] }", None),
             ("'a.pledge.lognormal.sigma' = [1.250]", None),
         ] {
-            let found: Vec<Problem> = doubtful(&Document::parse("a.toml", line).expect("it is TOML")).collect();
+            let found: Vec<Problem> = ambiguity_warnings(&Document::parse("a.toml", line).expect("it is TOML")).collect();
             assert_eq!(found.len(), usize::from(warning.is_some()), "{line}");
             assert!(found.iter().all(|problem| problem.message.starts_with(warning.unwrap_or_default())), "{line}: {found:?}");
         }

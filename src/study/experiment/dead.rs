@@ -7,7 +7,7 @@ use crate::error::Error;
 use crate::runs::variants::{Variant, first_difference};
 use crate::runs::{Pool, Run, Status, Worker};
 use folkmoot_model::metrics::Columns;
-use folkmoot_model::scenario::{Knob, Problems, Scenario, knobs};
+use folkmoot_model::scenario::{self, Problems, Scenario, knobs};
 use std::path::{Path, PathBuf};
 use std::sync::atomic::AtomicBool;
 
@@ -28,7 +28,7 @@ pub enum Liveness {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Variation {
     /// The parameter.
-    pub knob: Knob,
+    pub knob: scenario::Variation,
     /// Values that were run, in this order; after one that moves a metric no more are.
     pub tried: Vec<String>,
     /// What came of it.
@@ -64,12 +64,12 @@ impl Baseline {
     }
 
     /// Every parameter that the scenario says, defaults included; with `absent`, those too that it leaves out.
-    pub fn knobs(&self, absent: bool) -> Vec<Knob> {
+    pub fn knobs(&self, absent: bool) -> Vec<scenario::Variation> {
         knobs(&self.scenario.resolved, absent)
     }
 
     /// Gives a parameter its other values, one after the other, until one moves a metric.
-    pub fn vary(&self, knob: &Knob) -> Variation {
+    pub fn vary(&self, knob: &scenario::Variation) -> Variation {
         let mut tried = Vec::new();
         for other in &knob.others {
             for scenario in self.edited_scenarios(&knob.path, other) {

@@ -11,7 +11,7 @@
 use super::dependent_bounds::{self, Between};
 use super::named;
 use super::value::{Notation, Value, round_decimal, stepped_values, value, value_at_quantile};
-use folkmoot_model::scenario::{Distribution, Document, Law, Node, Number, Positive, Problems, number, quantity};
+use folkmoot_model::scenario::{Distribution, DistributionSpec, Document, Node, Number, Positive, Problems, number, quantity};
 use serde::Deserialize;
 use std::ops::Range;
 use toml::de::{DeTable, DeValue, ValueDeserializer};
@@ -114,7 +114,7 @@ fn read_range_or_distribution(document: &Document, node: &Node, table: &DeTable,
     }
     let is_range = ["from", "to", "step"].iter().any(|key| rest.contains_key(*key));
     if !is_range {
-        let Law(law) = Law::deserialize(part(rest)).map_err(worded)?;
+        let DistributionSpec(law) = DistributionSpec::deserialize(part(rest)).map_err(worded)?;
         return Ok(Domain::Drawn(law, form));
     }
     let SteppedRange { from, to, step } = SteppedRange::deserialize(part(rest)).map_err(worded)?;

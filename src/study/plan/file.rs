@@ -19,7 +19,8 @@ use super::section::{Section, read_section};
 use super::value::{Value, value};
 use folkmoot_model::input::read_toml;
 use folkmoot_model::scenario::{
-    Document, Length, NONE, Node, Problem, Problems, Seed, Severity, doubtful, entries, nearest_or_all, report, unreadable,
+    Document, Length, NONE, Node, Problem, Problems, Seed, Severity, ambiguity_warnings, entries, nearest_or_all, report,
+    unreadable,
 };
 use serde::Deserialize;
 use serde::de::IgnoredAny;
@@ -196,7 +197,7 @@ impl<'t> Experiment<'t> {
     /// Returns the warnings and notes on the file and its tables.
     pub fn warnings(&self) -> Vec<Problem> {
         let mut warnings = [&self.levers, &self.worlds].map(|section| section.warnings.clone()).concat();
-        report::extend(&mut warnings, Severity::Warning, doubtful(&self.document));
+        report::extend(&mut warnings, Severity::Warning, ambiguity_warnings(&self.document));
         warnings
     }
 

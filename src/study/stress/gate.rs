@@ -11,7 +11,7 @@ use folkmoot_base::stats::Kind;
 use folkmoot_base::units::{Money, Ratio};
 use folkmoot_model::input;
 use folkmoot_model::scenario::Scenario;
-use folkmoot_model::scenario::{Document, doubtful};
+use folkmoot_model::scenario::{Document, ambiguity_warnings};
 use serde::{Deserialize, Serialize};
 use std::path::Path;
 
@@ -91,7 +91,7 @@ impl Gate {
             refusal(format!("{}:{line}", path.display()).as_ref(), format!("an error: {found}"), "a valid limit", hint)
         })?;
         let shown = path.display().to_string();
-        if let Some(doubt) = Document::parse(&shown, &text).ok().and_then(|document| doubtful(&document).next()) {
+        if let Some(doubt) = Document::parse(&shown, &text).ok().and_then(|document| ambiguity_warnings(&document).next()) {
             let found = format!("that {}", doubt.message);
             return Err(refusal(doubt.place().as_ref(), found, "an unambiguous number", doubt.hint.unwrap_or_default()));
         }

@@ -1,7 +1,7 @@
 //! Resolves sanctions, instalments, and the streams that carry motions.
 
 use super::Resolver;
-use crate::scenario::file::{Law, Length, ProposalsFile, Rate};
+use crate::scenario::file::{DistributionSpec, Length, ProposalsFile, Rate};
 use crate::scenario::{
     Body, CaseMotion, Dismissal, Distribution, Instalments, Pays, ProposedFile, Sanctions, Source, SuspensionProcedure,
 };
@@ -73,7 +73,7 @@ impl Resolver<'_, '_> {
             let message = format!("these motions are called `{name}`, and so is a stream or a cell");
             self.error_hint(path, message, format!("rename the stream or cell `{name}`"));
         }
-        let nothing = Law(Distribution::Fixed(0.0));
+        let nothing = DistributionSpec(Distribution::Fixed(0.0));
         let stream = ProposalsFile {
             body: proposed.body.clone(),
             kind: proposed.kind.clone(),

@@ -3,7 +3,7 @@
 use super::Resolver;
 use super::weight_precision::MAX_DECIMALS;
 use crate::problem::Problem;
-use crate::scenario::file::{Attention, BenefitsFrom, GroupFile, Law, MemberFile, NonNegative, Traits};
+use crate::scenario::file::{Attention, BenefitsFrom, DistributionSpec, GroupFile, MemberFile, NonNegative, Traits};
 use crate::scenario::{
     Body, BodyKind, Distribution, Group, Kind, Lending, MOST_MONEY, Member, NAMED_TWICE, Trust, and_alike, has_deadline, repeated,
 };
@@ -158,7 +158,7 @@ impl Resolver<'_, '_> {
     }
 
     fn resolve_group(&mut self, path: &str, name: &str, count: u32, traits: &Traits, members: Vec<Member>) -> Group {
-        let [context, pledge, tokens] = [traits.context, traits.pledge, traits.tokens].map(Law::to_distribution);
+        let [context, pledge, tokens] = [traits.context, traits.pledge, traits.tokens].map(DistributionSpec::to_distribution);
         let attention = traits.attention.map_or(Distribution::Fixed(0.0), Attention::per_day);
         let number = |number: Option<NonNegative>| number.map_or(0.0, |number| number.0);
         let purse = number(traits.purse);
@@ -178,7 +178,7 @@ impl Resolver<'_, '_> {
             turnout: traits.turnout,
             alone: traits.alone == Some(true),
             context,
-            theta: Law::to_distribution(traits.theta),
+            theta: DistributionSpec::to_distribution(traits.theta),
             tolerance: number(traits.tolerance),
             alpha: number(traits.alpha),
             rho: number(traits.rho),
@@ -188,7 +188,7 @@ impl Resolver<'_, '_> {
             ideal: self.resolve_position(&format!("{path}.ideal"), traits.ideal.as_deref().unwrap_or_default()),
             ideal_spread: number(traits.ideal_spread),
             trust: traits.trust.map(|trust| trust.0),
-            exit_threshold: Law::to_distribution(traits.exit_threshold),
+            exit_threshold: DistributionSpec::to_distribution(traits.exit_threshold),
             omega: traits.omega.map_or(0.0, Ratio::value),
             pledge,
             tranches: self.resolve_tranches(&format!("{path}.tranches"), traits.tranches),

@@ -12,7 +12,7 @@
 use super::Resolver;
 use crate::scenario::Distribution;
 use crate::scenario::file::token_amount::TokenAmount;
-use crate::scenario::file::{GroupFile, Law, MemberFile, Traits};
+use crate::scenario::file::{DistributionSpec, GroupFile, MemberFile, Traits};
 use folkmoot_base::units::{Money, Weight, common_measure};
 use num_bigint::BigUint;
 
@@ -152,7 +152,8 @@ impl Resolver<'_, '_> {
         let listed = |row: &MemberFile| row.pledge.map_or(0.0, |pledge| pledge.0);
         let listed: f64 = self.file.people.0.iter().flat_map(|(_, group)| group.members.iter().map(listed)).sum();
         let drawn = max_drawn_total(self, |row| row.pledge.is_some(), |traits| traits.pledge);
-        let purses = max_drawn_total(self, |_| false, |traits| traits.purse.map(|purse| Law(Distribution::Fixed(purse.0))));
+        let purses =
+            max_drawn_total(self, |_| false, |traits| traits.purse.map(|purse| DistributionSpec(Distribution::Fixed(purse.0))));
         let in_kind = |(name, group): &(String, GroupFile)| {
             Some(group.in_kind?.major() * (f64::from(group.count?) + f64::from(self.membership(name).spare_rows)))
         };
@@ -169,14 +170,14 @@ impl Resolver<'_, '_> {
 }
 
 /// What all who have no number of their own may have together, in all but one run of a million.
-fn max_drawn_total(resolver: &Resolver, has_own: fn(&MemberFile) -> bool, law: fn(&Traits) -> Option<Law>) -> f64 {
+fn max_drawn_total(resolver: &Resolver, has_own: fn(&MemberFile) -> bool, law: fn(&Traits) -> Option<DistributionSpec>) -> f64 {
     let (file, spare) = (resolver.file, |name| f64::from(resolver.membership(name).spare_rows));
     let groups = file.people.0.iter().map(|(name, group)| {
         let own = group.members.iter().filter(|row| has_own(row)).count();
         (law(&group.traits()), f64::from(group.count.unwrap_or(0)) + spare(name) - own as f64)
     });
     let cells = file.cells.0.iter().map(|(name, cell)| (law(&cell.people), f64::from(cell.members) + spare(name)));
-    let sums = groups.chain(cells).filter(|(_, n)| *n > 0.0).map(|(law, n)| match Law::to_distribution(law) {
+    let sums = groups.chain(cells).filter(|(_, n)| *n > 0.0).map(|(law, n)| match DistributionSpec::to_distribution(law) {
         law @ (Distribution::Fixed(_) | Distribution::Uniform { .. }) => n * law.highest(n),
         // One may draw the highest; the others stay around the mean, where there is one.
         law => 2.0 * (n * law.moments().0.min(law.highest(n)) + law.highest(n)),

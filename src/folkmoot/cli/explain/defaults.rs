@@ -2,11 +2,11 @@
 
 use super::layout::hanging;
 use crate::cli::number_format::{count, distinct, prefixed};
-use crate::scenario::{Stipulation, Warrant};
+use crate::scenario::{Basis, SourcedValue};
 
 /// Returns the defaults that apply to this scenario.
-fn applicable_defaults(all: &[Stipulation]) -> impl Iterator<Item = &Stipulation> {
-    all.iter().filter(|one| one.applies && one.warrant != Warrant::Author)
+fn applicable_defaults(all: &[SourcedValue]) -> impl Iterator<Item = &SourcedValue> {
+    all.iter().filter(|one| one.applies && one.warrant != Basis::Author)
 }
 
 /// Adds the unit to each bare number in a list of rates: `1 (treasurer)` becomes `1 per day (treasurer)`.
@@ -19,23 +19,23 @@ fn with_daily_unit(values: &str) -> String {
 }
 
 /// Lists the defaults that a member could verify or that have evidence, and counts the rest.
-pub fn render_summary(all: &[Stipulation]) -> String {
-    let keys = Stipulation::by_key(applicable_defaults(all).filter(|one| one.warrant != Warrant::Convention));
-    let is_known = |one: &Stipulation| {
+pub fn render_summary(all: &[SourcedValue]) -> String {
+    let keys = SourcedValue::by_key(applicable_defaults(all).filter(|one| one.warrant != Basis::Convention));
+    let is_known = |one: &SourcedValue| {
         ["attention", "context", "judging"].contains(&one.term.name.as_str()) || one.path.starts_with("exit.")
     };
     let (listed, others): (Vec<_>, Vec<_>) = keys.iter().partition(|group| is_known(group[0]) || !group[0].evidence.is_empty());
-    let line = |group: &&Vec<&Stipulation>| {
-        let Stipulation { meaning, evidence, warrant, .. } = group[0];
+    let line = |group: &&Vec<&SourcedValue>| {
+        let SourcedValue { meaning, evidence, warrant, .. } = group[0];
         // Later sentences say how it is written.
         let end = [". ", "? "].into_iter().filter_map(|stop| meaning.find(stop)).min();
         let gist = end.map_or(*meaning, |end| &meaning[..=end]);
-        let taken = if *warrant == Warrant::Assumption { "Assumed" } else { "Default" };
-        let values = Stipulation::values(group, all).replace(['`', '"'], "").replace('_', " ").replace('%', " %");
+        let taken = if *warrant == Basis::Assumption { "Assumed" } else { "Default" };
+        let values = SourcedValue::values(group, all).replace(['`', '"'], "").replace('_', " ").replace('%', " %");
         let values = if group[0].path.ends_with(".attention") { with_daily_unit(&values) } else { values };
         let option = group[0].term.options.iter().find(|option| option.name.replace('_', " ") == values);
         let values = option.map_or(values, |option| option.meaning.trim_end_matches('.').to_owned());
-        hanging("  - ", &format!("{gist} {taken}: {values}.{} [{}]", prefixed(" Evidence: ", evidence), Stipulation::key(group)))
+        hanging("  - ", &format!("{gist} {taken}: {values}.{} [{}]", prefixed(" Evidence: ", evidence), SourcedValue::key(group)))
     };
     let tables = distinct(others.iter().filter_map(|group| group[0].path.split('.').next())).join(", ");
     let rest =
@@ -46,20 +46,20 @@ pub fn render_summary(all: &[Stipulation]) -> String {
 }
 
 /// Lists every applicable default, grouped by its source.
-pub fn render_all(all: &[Stipulation]) -> String {
+pub fn render_all(all: &[SourcedValue]) -> String {
     let headings = [
-        (Warrant::Assumption, "Defaults that are assumptions: no source measures these"),
-        (Warrant::Literature, "Defaults taken from published figures"),
-        (Warrant::Convention, "Defaults set by convention"),
+        (Basis::Assumption, "Defaults that are assumptions: no source measures these"),
+        (Basis::Literature, "Defaults taken from published figures"),
+        (Basis::Convention, "Defaults set by convention"),
     ];
-    let entry = |group: &Vec<&Stipulation>| {
-        let Stipulation { meaning, evidence, .. } = group[0];
-        let assignment = format!("{} = {}", Stipulation::key(group), Stipulation::values(group, all).replace('`', ""));
+    let entry = |group: &Vec<&SourcedValue>| {
+        let SourcedValue { meaning, evidence, .. } = group[0];
+        let assignment = format!("{} = {}", SourcedValue::key(group), SourcedValue::values(group, all).replace('`', ""));
         hanging("  - ", &assignment) + &hanging("      ", &format!("{meaning}{}", prefixed(" Evidence: ", evidence)))
     };
-    let part = |(warrant, heading): (Warrant, &str)| {
+    let part = |(warrant, heading): (Basis, &str)| {
         let entries: String =
-            Stipulation::by_key(applicable_defaults(all).filter(|one| one.warrant == warrant)).iter().map(entry).collect();
+            SourcedValue::by_key(applicable_defaults(all).filter(|one| one.warrant == warrant)).iter().map(entry).collect();
         prefixed(&format!("\n{heading}\n"), &entries)
     };
     headings.map(part).concat().trim_start().to_owned()

@@ -6,7 +6,7 @@ use crate::cli::{Failure, scenario::warn};
 use crate::dice::Key;
 use crate::power::{Acts, BigUint, Body, Form, Game};
 use crate::scenario::{
-    Chosen, Problem, Problems, Register, Severity, TokenAmount, has_two_meanings, is_thousands, repeated, rounded_down,
+    ColumnChoice, Problem, Problems, Register, Severity, TokenAmount, has_two_meanings, is_thousands, repeated, rounded_down,
 };
 use crate::units::common_measure;
 use std::path::Path;
@@ -108,7 +108,7 @@ pub fn parse_column(text: &str) -> Result<(String, String), String> {
 pub fn read_table(file: &Path, columns: &[(String, String)]) -> Result<Electorate, Failure> {
     let place = file.display().to_string();
     let columns: Vec<(&str, &str)> = columns.iter().map(|(known, heading)| (known.as_str(), heading.as_str())).collect();
-    let chosen = Chosen { columns: &columns, example: "--columns tokens=Balance" };
+    let chosen = ColumnChoice { columns: &columns, example: "--columns tokens=Balance" };
     let mut register = Register::read_with(file, &place, &["name", "weight", "tokens", "pledge"], chosen)?;
     let candidates: Vec<usize> = VOTE_COLUMNS.into_iter().filter_map(|name| register.column(name)).collect();
     let Some(&weight) = candidates.first() else {

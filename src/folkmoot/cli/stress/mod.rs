@@ -14,7 +14,7 @@ use crate::attack::MOVES;
 use crate::folder::{Checkpoint, Subject};
 use crate::report::stress::{Attacks, StressReport, check_limits, search_with_preview};
 use crate::runs::{MODEL_VERSION, sha256};
-use crate::scenario::{MOST_MONEY, Scenario, has_two_meanings, plainly};
+use crate::scenario::{MOST_MONEY, Scenario, has_two_meanings, unambiguous_form};
 use crate::stress::{Attack, Gate, Goal, Halt, Holes, Lab, Terms};
 use crate::units::Money;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
@@ -192,7 +192,7 @@ fn goal_parser() -> impl TypedValueParser<Value = Goal> {
 }
 
 fn parse_amount(text: &str) -> Result<Money, String> {
-    if let Some(hint) = plainly(text).filter(|_| has_two_meanings(text)) {
+    if let Some(hint) = unambiguous_form(text).filter(|_| has_two_meanings(text)) {
         return Err(format!("expected an unambiguous amount: {hint}"));
     }
     let major = text.replace(['_', ' '], "").parse::<f64>().ok().filter(|sum| (0.0..=MOST_MONEY).contains(sum));

@@ -3,7 +3,7 @@
 use crate::experiment::origin::OriginError;
 use crate::metrics::Unit;
 use crate::report::{invalid, selection::suggest_similar};
-use crate::scenario::{Problem, Problems, Scale, has_two_meanings, plainly, quantity};
+use crate::scenario::{Problem, Problems, Scale, has_two_meanings, quantity, unambiguous_form};
 use std::ops::Range;
 
 /// Compares a value with the number of a condition.
@@ -64,7 +64,9 @@ impl Condition {
         };
         let unit = metrics[metric].1;
         let wrong_value = |message: String, hint: &str| wrong(word_span(text, word, at + sign.len()), &message, hint);
-        if let Some(hint) = plainly(word).filter(|_| matches!(unit, Some(Unit::Money | Unit::Count)) && has_two_meanings(word)) {
+        if let Some(hint) =
+            unambiguous_form(word).filter(|_| matches!(unit, Some(Unit::Money | Unit::Count)) && has_two_meanings(word))
+        {
             return Err(wrong_value(format!("expected an unambiguous number, found `{word}`"), &hint));
         }
         let Some(threshold) = parse_value(word, unit) else {

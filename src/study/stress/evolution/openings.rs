@@ -8,7 +8,7 @@ use crate::stress::plan_parameters::{Scaler, two_digits_down};
 use folkmoot_base::units::{GroupId, Money, Ratio, Ticks};
 use folkmoot_base::written::Length;
 use folkmoot_model::attack::{Move, Role, amend::Amend, join::Join, self_deal::SelfDeal};
-use folkmoot_model::scenario::{Kind, Knob, Scenario, knobs};
+use folkmoot_model::scenario::{Kind, Scenario, Variation, knobs};
 use folkmoot_model::world::World;
 
 /// The kinds of opening. Each gets its own share of the runs, however many openings the others have.
@@ -32,7 +32,7 @@ struct Drafter<'d> {
     terms: &'d Terms,
     scaler: Scaler,
     phases: &'d [Phase<'d>],
-    knobs: &'d [Knob],
+    knobs: &'d [Variation],
     kind: usize,
     group: usize,
 }

@@ -4,7 +4,7 @@ use crate::stress::amendments::{ALTERNATIVE_RULE_EDITS, moved_limit};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::units::{DAY_MS, Money, Ratio};
 use folkmoot_base::written::Length;
-use folkmoot_model::scenario::{Edits, Kind, Knob, NONE, Scenario};
+use folkmoot_model::scenario::{Edits, Kind, NONE, Scenario, Variation};
 
 /// An edit of the rules that an adversary may propose. The scenario may refuse it.
 pub struct Weakening {
@@ -23,7 +23,7 @@ impl Weakening {
 /// Drafts every weakening of the way by which a kind of decision pays.
 ///
 /// * `knobs`: the scenario's parameters.
-pub fn weakenings(scenario: &Scenario, knobs: &[Knob], kind: &Kind, funds: Money) -> Vec<Weakening> {
+pub fn weakenings(scenario: &Scenario, knobs: &[Variation], kind: &Kind, funds: Money) -> Vec<Weakening> {
     let (route, mut drafts, mut edits) = (format!("decisions.{}.route.", kind.name), Vec::new(), Vec::new());
     for stage in &kind.route {
         if kind.route.len() > 1 {
@@ -51,7 +51,7 @@ pub fn weakenings(scenario: &Scenario, knobs: &[Knob], kind: &Kind, funds: Money
 }
 
 /// Returns the other values of a rule's number with which a proposal is harder to stop.
-fn weaker_values(scenario: &Scenario, key: &str, knob: &Knob) -> Vec<String> {
+fn weaker_values(scenario: &Scenario, key: &str, knob: &Variation) -> Vec<String> {
     let is_clock = matches!(key, "window" | "period" | "delay");
     let is_weaker = match key {
         "objections.seats" | "blocked_by" => f64::gt,

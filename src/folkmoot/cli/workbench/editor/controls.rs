@@ -3,7 +3,7 @@
 use super::values::{display, example, form, has_short_form, names, option_example, term_at};
 use crate::cli::workbench::session::Pair;
 use crate::edit::{Tree, join, quoted};
-use crate::scenario::{MECHANISMS, Scenario, Term, Warrant, number, split_path};
+use crate::scenario::{Basis, MECHANISMS, Scenario, Term, number, split_path};
 use crate::text::capital;
 use serde::{Deserialize, Serialize};
 
@@ -245,9 +245,9 @@ impl<'p> Form<'p> {
             baseline: (baseline != text && !baseline.is_empty()).then_some(baseline),
             text,
             is_common: term.common,
-            is_assumed: is_default && term.warrant() == Warrant::Assumption,
+            is_assumed: is_default && term.warrant() == Basis::Assumption,
             is_on_both_sides: is_circumstance(path),
-            has_assumed_default: term.warrant() != Warrant::Convention,
+            has_assumed_default: term.warrant() != Basis::Convention,
             ..Control::default()
         }
     }
