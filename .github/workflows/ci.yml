@@ -50,7 +50,7 @@ jobs:
         run: |
           dist/bin/folkmoot man --out dist/share/man/man1
           cp README.md LICENSE-APACHE LICENSE-MIT dist
-          cp src/study/export/plot/font/LICENSE.txt dist/LICENSE-FONT
+          cp src/study/plots/font/LICENSE.txt dist/LICENSE-FONT
           mv dist folkmoot
           tar -czf folkmoot.tar.gz folkmoot
       - uses: actions/upload-artifact@v4

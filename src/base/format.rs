@@ -137,6 +137,17 @@ pub fn words(text: &str) -> Vec<&str> {
     words
 }
 
+/// Returns each item once, in the order of first appearance.
+#[doc(hidden)]
+pub fn distinct<T: PartialEq>(all: impl IntoIterator<Item = T>) -> Vec<T> {
+    all.into_iter().fold(Vec::new(), |mut known, one| {
+        if !known.contains(&one) {
+            known.push(one);
+        }
+        known
+    })
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -1,4 +1,4 @@
-//! Quantities, random numbers, mathematics, decision rules and voting power. Nothing here depends on an organisation, so all of
+//! Quantities, random numbers, mathematics, decision rules, voting power and scenario discovery. Nothing here depends on an organisation, so all of
 //! it is tested by direct calls.
 
 mod parallel;
@@ -16,6 +16,8 @@ pub mod format;
 pub mod text;
 
 pub mod stats;
+
+pub mod discovery;
 
 pub mod theory;
 

@@ -97,8 +97,6 @@ pub mod prelude;
 
 pub mod report;
 
-mod edit;
-
 pub mod cli;
 
 pub mod guide;

@@ -12,10 +12,18 @@ pub mod folder;
 
 pub mod tables;
 
-pub mod discovery;
+mod plots;
 
-pub mod export;
+mod final_tables;
 
 pub mod experiment;
 
+pub mod export;
+
 pub mod stress;
+
+pub use folkmoot_base::discovery;
+
+// Shared with the other crates of the workspace; not part of the library's interface.
+#[doc(hidden)]
+pub mod command_line;

@@ -87,6 +87,11 @@ fn a_run_depends_on_no_clock_thread_or_environment() {
 }
 
 #[test]
+fn the_workbench_library_starts_no_thread_and_reads_no_clock() {
+    forbid("src/workbench", &["std::thread", "std::net", "Instant", "SystemTime::now", "Stopwatch", "Pool", "Trials::run"]);
+}
+
+#[test]
 fn files_are_short() {
     let long: Vec<String> = sources("src")
         .into_iter()
@@ -100,7 +105,7 @@ fn files_are_short() {
 /// Between crates the compiler refuses a circle. Within one, modules are taken away that name none of those left, until none is left.
 #[test]
 fn the_modules_of_a_room_form_no_circle() {
-    for room in ["src/base", "src/engine", "src/model", "src/parser", "src/records", "src/study"] {
+    for room in ["src/base", "src/engine", "src/model", "src/parser", "src/records", "src/study", "src/workbench"] {
         let mut names: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
         let first_word = |text: &str| text.chars().take_while(|c| c.is_alphanumeric() || *c == '_').collect::<String>();
         for path in sources(room) {

@@ -2,8 +2,8 @@
 
 use super::scenario::{self, Edit};
 use super::{Failure, Output, messages};
-use crate::edit::{Preview, TextFile, apply};
 use crate::scenario::Scenario;
+use folkmoot_workbench::edit::{Preview, TextFile, apply};
 use std::path::PathBuf;
 use std::process::ExitCode;
 

@@ -19,6 +19,7 @@ mod metrics;
 mod new;
 mod plot;
 pub mod power;
+mod printing;
 mod records;
 mod replay;
 mod reports;

@@ -27,10 +27,8 @@
 //! | `validate` | [`validate::ValidateReport`] |
 //! | `verify` | [`verify::VerifyReport`] |
 
-pub(crate) mod alerts;
 pub mod brief;
 pub mod check;
-pub(crate) mod command_line;
 mod compare;
 pub(crate) mod discovery;
 pub(crate) mod evidence;
@@ -53,6 +51,8 @@ pub(crate) mod tornado;
 pub mod validate;
 mod variant;
 pub mod verify;
+
+pub(crate) use folkmoot_study::command_line;
 
 pub use compare::{CompareReport, compared_metrics};
 pub use discovery::DiscoveryReport;

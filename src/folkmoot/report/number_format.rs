@@ -1,5 +1,7 @@
 //! Formats metric values with their units, and aligns tables. The digits come from [`folkmoot_base::format`].
 
+pub use folkmoot_base::format::distinct;
+
 use crate::metrics::Unit;
 use crate::stats::Sight;
 use crate::text;
@@ -25,16 +27,6 @@ pub fn aligned_table<R: AsRef<[String]>>(rows: impl IntoIterator<Item = R>) -> S
 /// The first row of a table, of names with commas between them.
 pub fn header_row(columns: &str) -> Vec<String> {
     columns.split(',').map(str::to_owned).collect()
-}
-
-/// Each of them once, in the order in which they come.
-pub fn distinct<T: PartialEq>(all: impl IntoIterator<Item = T>) -> Vec<T> {
-    all.into_iter().fold(Vec::new(), |mut known, one| {
-        if !known.contains(&one) {
-            known.push(one);
-        }
-        known
-    })
 }
 
 /// A text behind a comma or the like; nothing where there is none.

@@ -1,7 +1,7 @@
 //! Sentences on changes and on members who come and go, each from the events of one day.
 
 use super::change_conditions::{among, criteria, noun, range, survey_range, the_group};
-use super::event_sentences::Scene;
+use super::scene::Scene;
 use super::words::{self, count, counted, number};
 use crate::event::{Event, Indicator};
 use crate::scenario::{Conditions, Survey};

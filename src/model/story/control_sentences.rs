@@ -1,7 +1,7 @@
 //! Sentences on motions, cases, void proposals and spending limits.
 
 use super::case_log::accused;
-use super::event_sentences::Scene;
+use super::scene::Scene;
 use crate::event::{Cause, Event, Reason};
 use crate::scenario::SpendingControl;
 use crate::world::Subject;

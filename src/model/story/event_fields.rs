@@ -1,8 +1,8 @@
 //! Machine-readable events: a name and named fields. Keys are only ever added.
 
 use super::event_grouping;
-use super::event_sentences::Scene;
 use super::names::Names;
+use super::scene::Scene;
 use super::words;
 use crate::event::{Event, Outcome};
 use crate::world::{Closing, Subject, World};

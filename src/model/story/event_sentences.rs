@@ -8,26 +8,14 @@ use super::change_sentences::describe_reading;
 use super::control_sentences::describe_charge;
 use super::event_grouping::Moment;
 use super::minutes::change_of;
-use super::names::Names;
+use super::scene::Scene;
 use super::stage_outcome;
 use super::stage_tally::Tally;
 use super::words::{self, after, count, counted, few};
 use crate::event::{Ballot, Event, Outcome, Reason};
 use crate::scenario::Pays;
-use crate::world::World;
 use folkmoot_base::rules::{Asks, Ending, Stage};
 use folkmoot_base::units::{CellId, GroupId, Money, PartyId, ProposalId, SourceId, StageId, Tick};
-
-/// What a sentence is made of besides the event.
-#[derive(Clone, Copy)]
-pub struct Scene<'a> {
-    /// Who is called what.
-    pub names: &'a Names<'a>,
-    /// The columns after the tick.
-    pub world: &'a World<'a>,
-    /// The tick that is told.
-    pub now: Tick,
-}
 
 impl Scene<'_> {
     /// A sentence about what happened.

@@ -1,7 +1,7 @@
 //! Narrates one member's actions, by day and in total.
 
 use super::case_log::CaseLog;
-use super::event_sentences::Scene;
+use super::scene::Scene;
 use super::words::{self, counted};
 use crate::event::{Ballot, Event, Reason};
 use folkmoot_base::units::{Money, PartyId, ProposalId};

@@ -3,7 +3,7 @@
 use super::change_conditions::describe_jump;
 use super::constitution::alterations;
 use super::event_grouping::Moment;
-use super::event_sentences::Scene;
+use super::scene::Scene;
 use super::words::{self, counted, list};
 use crate::event::{Event, Reason};
 use crate::scenario::{Effect, Scenario};

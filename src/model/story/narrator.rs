@@ -2,10 +2,10 @@
 
 use super::case_log::{CaseLog, accused, is_sanction};
 use super::event_grouping::{self, Moment, Strand, strands_by};
-use super::event_sentences::Scene;
 use super::member_actions::Deeds;
 use super::minutes::{Minutes, change_of, is_minuted};
 use super::names::Names;
+use super::scene::Scene;
 use super::stage_tally::Tallies;
 use crate::event::Event;
 use crate::scenario::Scenario;

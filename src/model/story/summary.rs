@@ -2,8 +2,8 @@
 
 use super::case_log::CaseLog;
 use super::event_grouping;
-use super::event_sentences::Scene;
 use super::names::Names;
+use super::scene::Scene;
 use super::words::{self, after, counted};
 use crate::event::{Event, Outcome, Reason};
 use crate::world::World;

@@ -2,9 +2,9 @@
 
 use super::worker_cache::Bench;
 use crate::error::Error;
-use crate::export::Plots;
 use crate::folder::{Counts, Earlier, Entry, Folder, Format, Manifest, Mode, Rows, State};
 use crate::plan::Schedule;
+use crate::plots::Plots;
 use crate::runs::variants::{Halt, unless_interrupted};
 use crate::runs::{Order, Pool, Run, Stopwatch, in_order};
 use folkmoot_model::scenario::Scenario;

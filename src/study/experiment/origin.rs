@@ -4,7 +4,7 @@ pub use super::stored::{each_line, points_of};
 
 use super::stored;
 use crate::error::{Error, refusal};
-use crate::export::sweep;
+use crate::final_tables::sweep;
 use crate::folder::{Layout, Manifest};
 use crate::plan::{EXPERIMENT, Instead, Plan, SCENARIO};
 use folkmoot_model::scenario::{Problems, Scenario};

@@ -7,7 +7,7 @@ use super::honest_effect;
 use super::recovery::{self, Recovery};
 use super::stored;
 use crate::error::Error;
-use crate::export::{finish, sweep};
+use crate::final_tables::{finish, sweep};
 use crate::folder::columns::run_columns_csv;
 use crate::folder::{
     Axes, Claim, Counts, Earlier, Finding, Folder, Manifest, Rows, add_parquet, forms, read_back, refuse_format,

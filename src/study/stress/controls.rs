@@ -1,6 +1,6 @@
 //! Candidate controls on spending and theft, sized from the honest work of a scenario. None loosens a control that is there.
 
-use super::amendments::{Amendment, is_held_by};
+use super::amendment::{Amendment, is_held_by};
 use super::episode::sanctions_accused;
 use super::plan_parameters::{two_digits, two_digits_down};
 use folkmoot_base::rules::Asks;

@@ -9,8 +9,9 @@
 //! second alone most changes tie, since buying every seat defeats any rule; the first alone would flatter a change that only
 //! makes an attack slightly more expensive.
 
-use super::amendments::{self, Amendment};
+use super::amendment::Amendment;
 use super::attack_summary::{Attack, Mean};
+use super::candidate_changes;
 use super::evolution::safeguards;
 use super::mitigations::{Burden, MIN_RELIEF, Remedies, Remedy};
 use super::plan_evaluator::{Lab, under_attack};
@@ -70,7 +71,8 @@ pub fn remedies(lab: &mut Lab, scenario: &Scenario, terms: &Terms, holes: &Holes
     };
     let mut unchanged = candidate((Amendment::default(), scenario.clone()));
     let further = safeguards(scenario, holes.holes.iter().map(|hole| &hole.adversary));
-    let all: Vec<Candidate> = amendments::all(scenario, &worst.adversary.insiders, further).into_iter().map(candidate).collect();
+    let all: Vec<Candidate> =
+        candidate_changes::all(scenario, &worst.adversary.insiders, further).into_iter().map(candidate).collect();
     let n_tried = all.len();
     let mut field = search.drop_burdensome(&unchanged, all)?;
     let n_too_costly = n_tried - field.len();

@@ -1,7 +1,7 @@
 //! The effect of rule changes under attack, and their cost without one.
 
 use super::Terms;
-use super::amendments::Amendment;
+use super::amendment::Amendment;
 use super::attack_summary::{Attack, Mean};
 use crate::runs::variants::Sample;
 use folkmoot_base::stats::Kind;

@@ -9,9 +9,10 @@
 //! Results are lower bounds: a search can show that an attack exists, never that none does. Effort is counted in runs, not
 //! seconds, so the answer is the same on every machine.
 
-mod amendments;
+mod amendment;
 mod attack_summary;
 mod attack_surface;
+mod candidate_changes;
 mod coalition_bounds;
 mod controls;
 mod episode;
@@ -27,8 +28,9 @@ mod search;
 mod successive_halving;
 
 pub use crate::runs::variants::Halt;
-pub use amendments::{Amendment, single_changes};
+pub use amendment::Amendment;
 pub use attack_summary::{Attack, Mean};
+pub use candidate_changes::single_changes;
 pub use coalition_bounds::{Coalition, StageBound, bounds};
 pub use episode::{Episode, Goal};
 pub use evolution::has_changes_or_open_groups;

@@ -5,7 +5,8 @@
 //! even if it is useless alone. Each new package first meets only the best attacks on the package that it extends. The adversary
 //! plans anew against a few, and what it finds is then tried against the runners-up too.
 
-use super::amendments::{Amendment, admission_changes};
+use super::amendment::Amendment;
+use super::candidate_changes::admission_changes;
 use super::mitigation_search::{Candidate, MitigationSearch, truncate_candidates};
 use super::mitigations::Remedy;
 use super::plan_evaluator::under_attack;

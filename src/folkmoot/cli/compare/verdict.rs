@@ -3,10 +3,10 @@
 use crate::cli::number_format::{count, difference_suffix, display_factor, in_currency};
 use crate::experiment::brief::Row;
 use crate::experiment::compare::{Contrast, LEVEL, Pair};
+use crate::export::brief::alerts::describe_alerts;
+use crate::export::brief::numbers::describe_shortfall_period;
 use crate::metrics::{self, NET_LOSS, Unit, control_metrics};
 use crate::report::CompareReport;
-use crate::report::alerts::describe_alerts;
-use crate::report::brief::numbers::describe_shortfall_period;
 use folkmoot_base::format;
 
 const GROSS_LOSS: &str = "drained_share";

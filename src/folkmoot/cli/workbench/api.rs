@@ -1,21 +1,27 @@
 //! What the page can ask for, and what is published in return.
 
 use super::board::Board;
-use super::editor::{self, Operation, Selection};
 use super::export::{self, Format};
 use super::jobs::{JobKind, Jobs};
-use super::rejection::Rejection;
-use super::results::{self, Task};
-use super::session::{Pair, Session};
 use super::worker::{Worker, lock};
 use super::{folder, start};
+use crate::cli::Failure;
+use crate::cli::run_options::STOP;
+use crate::cli::trace_text::{TraceFilter, render_trace};
+use crate::error::Error;
+use crate::experiment::brief::Trials;
 use crate::scenario::{Problems, Scenario};
-use axum::http::StatusCode;
+use folkmoot_workbench::editor::{self, Operation, Selection};
+use folkmoot_workbench::rejection::{Cause, Rejection};
+use folkmoot_workbench::results::{self, Task};
+use folkmoot_workbench::session::{Pair, Session};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
+use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::sync::Mutex;
+use std::sync::atomic::AtomicBool;
 
 /// The body of `POST /api/open`.
 #[derive(Deserialize)]
@@ -77,14 +83,16 @@ impl Workbench {
     pub fn new(program: PathBuf, threads: usize) -> Workbench {
         let board = Board::default();
         board.publish("editor", &Value::Null);
-        let (mut runner, warnings) = (results::Runner::new(board.clone(), threads), board.clone());
+        let (mut runner, results, warnings) = (results::Runner::default(), board.clone(), board.clone());
         let checks = Worker::spawn(move |Pair { revision, path, sides: [_, draft] }, _| {
             if let Ok((_, found, _)) = Scenario::review_text(&path, &draft.text, &[]) {
                 warnings.publish("warnings", &json!({ "revision": revision, "problems": editor::problems(&found, &draft.text) }));
             }
         });
-        let (trials, jobs) =
-            (Worker::spawn(move |task, stop| runner.run(&task, stop)), Jobs::new(board.clone(), program, threads));
+        let trials = Worker::spawn(move |task, stop| {
+            runner.run(&task, &on_threads(threads, stop), stop, &|topic, data| results.publish(topic, &data));
+        });
+        let jobs = Jobs::new(board.clone(), program, threads);
         Workbench { board, jobs, threads, state: Mutex::default(), trials, checks }
     }
 
@@ -125,11 +133,13 @@ impl Workbench {
                 Ok(json!({}))
             }),
             ["save"] => self.change(|session, _| session.save(parse::<Save>(body)?.receipt.as_deref())),
-            ["story"] => results::story(&self.pair()?, &parse(body)?).map(Reply::Json),
-            ["export"] => export::download(parse::<Export>(body)?.format, &self.pair()?, self.threads).map(Reply::File),
+            ["story"] => results::story(&self.pair()?, &parse(body)?, &trace, &STOP).map(Reply::Json),
+            ["export"] => {
+                export::download(parse::<Export>(body)?.format, &self.pair()?, &on_threads(self.threads, &STOP)).map(Reply::File)
+            }
             ["jobs"] => self.jobs.start(parse::<NewJob>(body)?.kind, &self.pair()?).map(|id| Reply::Json(json!({ "id": id }))),
             ["jobs", id, "cancel"] => self.jobs.cancel(id).map(|()| Reply::Json(json!({}))),
-            _ => Err(Rejection(StatusCode::NOT_FOUND, "There is no such request.".to_owned())),
+            _ => Err(Rejection(Cause::Unknown, "There is no such request.".to_owned())),
         }
     }
 
@@ -166,6 +176,22 @@ impl Workbench {
             self.checks.replace(pair.cloned());
         }
         *dispatched = now;
+    }
+}
+
+/// Supplies the trials behind the results.
+fn on_threads(threads: usize, stop: &AtomicBool) -> impl Fn(&Scenario, Range<u64>) -> Result<Option<Trials>, Error> {
+    move |scenario, replicates| Trials::run(std::slice::from_ref(scenario), replicates, threads, stop)
+}
+
+fn trace(scenario: &Scenario, replicate: u64, proposal: &str) -> Option<String> {
+    let filter = TraceFilter { proposal: Some(proposal.to_owned()), party: None, from: None, to: None };
+    render_trace(scenario, replicate, &filter, false).ok()
+}
+
+impl From<Failure> for Rejection {
+    fn from(failure: Failure) -> Rejection {
+        Rejection::invalid(failure.as_warning())
     }
 }
 

@@ -1,15 +1,12 @@
 //! The files that the page offers for download.
 
 use super::jobs::{JobKind, job_folder};
-use super::rejection::Rejection;
-use super::results::MAX_TRIALS;
-use super::session::Pair;
 use crate::cli::explain::render_markdown;
-use crate::cli::run_options::STOP;
 use crate::error::Error;
-use crate::experiment::brief::{Row, Trials};
-use crate::folder::csv_table;
 use crate::story::constitution::chapters;
+use folkmoot_workbench::rejection::Rejection;
+use folkmoot_workbench::results::{RunTrials, trials_csv};
+use folkmoot_workbench::session::Pair;
 
 #[derive(Clone, Copy, serde::Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -22,7 +19,7 @@ pub enum Format {
     BriefPdf,
 }
 
-pub fn download(format: Format, pair: &Pair, threads: usize) -> Result<Vec<u8>, Rejection> {
+pub fn download(format: Format, pair: &Pair, run: RunTrials) -> Result<Vec<u8>, Rejection> {
     let draft = &pair.sides[1];
     let brief = |name: &str| {
         let path = job_folder(JobKind::Brief, pair)?.join(name);
@@ -34,24 +31,8 @@ pub fn download(format: Format, pair: &Pair, threads: usize) -> Result<Vec<u8>, 
     match format {
         Format::Scenario => Ok(draft.text.clone().into_bytes()),
         Format::Rules => Ok(render_markdown(&draft.scenario, &chapters(&draft.scenario)).into_bytes()),
-        Format::Trials => trials_csv(pair, threads),
+        Format::Trials => trials_csv(pair, run),
         Format::BriefHtml => brief("brief.html"),
         Format::BriefPdf => brief("brief.pdf"),
     }
-}
-
-/// Returns one row per replicate and rule set, with the criteria of the results table.
-fn trials_csv(pair: &Pair, threads: usize) -> Result<Vec<u8>, Rejection> {
-    let mut rows = vec![Vec::from_iter(
-        ["rule_set", "replicate"].into_iter().chain(Row::EVERY.iter().map(|row| row.id())).map(str::to_owned),
-    )];
-    for (name, scenario) in ["baseline", "draft"].into_iter().zip(pair.scenarios()) {
-        let trials = Trials::run(std::slice::from_ref(scenario), 0..MAX_TRIALS as u64, threads, &STOP)?.unwrap_or_default();
-        rows.extend((0..trials.n()).map(|at| {
-            let values =
-                Row::EVERY.iter().map(|row| trials.value(0, at, *row).map_or_else(String::new, |value| value.to_string()));
-            [name.to_owned(), at.to_string()].into_iter().chain(values).collect()
-        }));
-    }
-    Ok(csv_table(rows))
 }

@@ -1,15 +1,14 @@
-//! The opened folder, which becomes the working directory. No path that the page or a scenario names may lead out of it.
+//! The opened folder, which becomes the working directory. No path that the page names may lead out of it.
 
-use super::rejection::Rejection;
+pub use folkmoot_workbench::opened_folder::contains;
+
 use crate::cli::Failure;
 use crate::cli::result_folders::report_set_aside;
-use crate::edit::Tree;
 use crate::error::Error;
 use crate::folder::{Existing, Writer};
-use crate::scenario::{Document, Problems};
+use folkmoot_workbench::rejection::Rejection;
 use std::fs;
-use std::path::{Component, Path, PathBuf};
-use std::time::SystemTime;
+use std::path::{Path, PathBuf};
 
 /// Changes to the folder, or to that of the file, and returns the name of the file.
 ///
@@ -25,19 +24,6 @@ pub fn enter(path: &Path) -> Result<Option<PathBuf>, Failure> {
     Ok(file)
 }
 
-/// Returns whether a path stays inside the folder, links included. It need not exist, so the answer reveals nothing about
-/// files outside.
-pub fn contains(path: &Path) -> bool {
-    let Ok(root) = Path::new(".").canonicalize() else { return false };
-    let mut reached = root.clone();
-    path.components().all(|part| {
-        reached.push(part);
-        let is_missing = fs::symlink_metadata(&reached).is_err();
-        let is_inside = reached.canonicalize().is_ok_and(|found| found.starts_with(&root));
-        matches!(part, Component::Normal(_)) && is_missing || is_inside
-    })
-}
-
 /// Checks the name of a scenario that the page has sent.
 pub fn scenario_path(name: &str) -> Result<&Path, Rejection> {
     let path = Path::new(name);
@@ -47,32 +33,6 @@ pub fn scenario_path(name: &str) -> Result<&Path, Rejection> {
         true if path.is_file() => Ok(path),
         true => Err(Rejection::invalid(format!("There is no file {name}."))),
     }
-}
-
-/// Returns the paths of a scenario's tables.
-///
-/// # Errors
-/// When one lies outside the folder, or the text is not TOML.
-pub fn tables(path: &Path, text: &str) -> Result<Vec<PathBuf>, Problems> {
-    let (name, folder) = (path.display().to_string(), path.parent().unwrap_or(path));
-    let tree = Tree::parse(&name, text)?;
-    let groups = tree.at("people").map_or(&[][..], Tree::entries).iter();
-    let check = |(group, table): (&String, &str)| {
-        if contains(&folder.join(table)) {
-            return Ok(folder.join(table));
-        }
-        let message = format!("expected a table inside the opened folder, found `{table}`");
-        let problem = Document::parse(&name, text)?.at(&(crate::edit::join("people", group) + ".table"), message);
-        Err(problem.hint("copy the table into the folder of the scenario").into())
-    };
-    groups.filter_map(|(group, keys)| Some((group, keys.at("table")?.plain()))).map(check).collect()
-}
-
-/// The time of the last change and the size of each of some files.
-pub type Stamps = Vec<Option<(SystemTime, u64)>>;
-
-pub fn stamps<'p>(paths: impl IntoIterator<Item = &'p PathBuf>) -> Stamps {
-    paths.into_iter().map(|path| fs::metadata(path).ok().and_then(|found| Some((found.modified().ok()?, found.len())))).collect()
 }
 
 /// Lists the scenarios directly in the folder, by name.

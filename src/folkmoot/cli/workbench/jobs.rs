@@ -3,17 +3,18 @@
 //! A child stops when its standard input closes (`--supervised`). That cancels it, and also ends it if the server is killed.
 
 use super::board::Board;
-use super::rejection::Rejection;
-use super::session::{Pair, Side};
+use super::folder;
 use super::worker::lock;
-use super::{editor, folder};
-use crate::edit::{apply, quoted};
 use crate::error::Error;
+use crate::export::brief::report::MAX_NAME_LENGTH;
 use crate::folder::{Existing, Writer, write_new};
-use crate::report::brief::MAX_NAME_LENGTH;
 use crate::report::command_line::{Line, with_seed};
 use crate::scenario::portable;
 use crate::stress::Terms;
+use folkmoot_workbench::edit::{apply, quoted};
+use folkmoot_workbench::editor;
+use folkmoot_workbench::rejection::Rejection;
+use folkmoot_workbench::session::{Pair, Side};
 use serde_json::{Value, json};
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};

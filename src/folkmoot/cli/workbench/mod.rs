@@ -6,18 +6,15 @@
 //!                              \-> jobs (child processes) ----------------------------------------+
 //! ```
 //!
-//! The text of the draft is the only state of the rules. Every number and sentence is computed here; `web/` only lays them out.
+//! `session`, `editor` and `results` are in the crate `folkmoot-workbench`, and compute every number and sentence. This module gives them
+//! a server and threads; `web/` only lays out.
 
 mod api;
 mod board;
-mod editor;
 mod export;
 mod folder;
 mod http;
 mod jobs;
-mod rejection;
-mod results;
-mod session;
 mod start;
 mod worker;
 

@@ -5,7 +5,7 @@ pub mod routes;
 pub mod sheet;
 pub mod stages;
 
-use crate::metrics::{GroupBalance, PowerBalance};
+use crate::metrics::PowerBalance;
 use crate::scenario::{ChangeSet, Scenario};
 use crate::story::power_notes;
 use serde::Serialize;
@@ -134,14 +134,4 @@ impl PowerReport {
             power_notes: Vec::new(),
         }
     }
-}
-
-/// Returns the group with most indirect power, and its share, if it gains by elections or delegation and its
-/// members are about as powerful as the top member.
-pub(crate) fn indirect_leader(balance: &PowerBalance) -> Option<(&GroupBalance, f64)> {
-    let groups = balance.groups.iter().rev().filter_map(|group| Some((group, group.indirect_power?)));
-    let (group, share) = groups.max_by(|one, other| one.1.total_cmp(&other.1))?;
-    let gains = balance.has_indirect_power() && group.formal_power.is_some_and(|in_office| share > in_office);
-    (gains && balance.top_member.is_some_and(|top| share / f64::from(group.members.max(1)) >= top / 2.0))
-        .then_some((group, share))
 }

@@ -28,6 +28,8 @@ mod trials;
 pub use credit::{NoCredit, hardly_ever_has_quorum};
 pub use elimination::Shortlist;
 pub use example_proposal::{Attempt, End};
+#[doc(hidden)]
+pub use labels::Words;
 pub use leads::LostLead;
 pub use priority::{Priorities, Priority};
 pub use questions::Asker;

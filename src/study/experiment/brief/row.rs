@@ -99,7 +99,8 @@ impl Row {
         }
     }
 
-    pub(super) fn metric_id(self) -> &'static str {
+    /// Returns the id of the metric behind it.
+    pub(crate) fn metric_id(self) -> &'static str {
         match self {
             Row::Taken => "money_diverted",
             Row::Paid => "harm_passed_share_adversary",

@@ -2,7 +2,7 @@
 
 use crate::error::{Error, refusal};
 use crate::experiment::stored::{self, points_of};
-use crate::export::sweep;
+use crate::final_tables::sweep;
 use crate::folder::{Earlier, Folder, Manifest, POINTS, Rows, State};
 use crate::plan::{EXPERIMENT, Instead, Plan, Replicates, Schedule, Shard};
 use folkmoot_model::input::Limit;

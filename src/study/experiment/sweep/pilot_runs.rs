@@ -1,7 +1,7 @@
 //! Estimates a sweep's duration from a few pilot runs.
 
 use crate::experiment::worker_cache::worker;
-use crate::export::sweep;
+use crate::final_tables::sweep;
 use crate::plan::Plan;
 use crate::runs::{Status, Stopwatch};
 use std::sync::atomic::AtomicBool;

@@ -7,7 +7,7 @@ use crate::error::{Error, refusal};
 use crate::experiment::execution::{Conclusion, How, Progress, RowWriter, RunContext, conclude, run_all};
 use crate::experiment::stored;
 use crate::experiment::worker_cache::Bench;
-use crate::export::sweep::{self, SweepSummary};
+use crate::final_tables::sweep::{self, SweepSummary};
 use crate::folder::{
     COLUMNS, Counts, Earlier, Folder, Manifest, POINTS, RUNS, Rows, SUMMARY, State, SweepNote, add_parquet, axes_for,
     columns_of_sweep, forms, refuse_format, refuse_missing_raw, write_parquet,

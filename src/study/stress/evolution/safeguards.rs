@@ -1,7 +1,7 @@
 //! Mitigations against amending, packing and temporary powers, and the test that no change undoes a mitigation.
 
 use crate::stress::Plan;
-use crate::stress::amendments::{Amendment, is_held_by};
+use crate::stress::amendment::{Amendment, is_held_by};
 use folkmoot_base::units::GroupId;
 use folkmoot_model::attack::Move;
 use folkmoot_model::scenario::{BodyKind, NONE, Scenario};
@@ -79,12 +79,12 @@ fn stricter_amendment_rules(scenario: &Scenario, kind: &str, plan: &Plan) -> Vec
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::stress::amendments;
+    use crate::stress::candidate_changes;
 
     fn drafted_paths(file: &str, edits: &[(String, String)]) -> Vec<String> {
         let (scenario, _) = Scenario::load_with(format!("../../scenarios/parts/{file}.toml"), edits).unwrap();
         let plan = Plan::of(&scenario.resolved);
-        let drafts = amendments::all(&scenario, &plan.insiders, safeguards(&scenario, [&plan].into_iter()));
+        let drafts = candidate_changes::all(&scenario, &plan.insiders, safeguards(&scenario, [&plan].into_iter()));
         drafts.into_iter().flat_map(|(draft, _)| draft.edits).map(|(path, value)| format!("{path}={value}")).collect()
     }
 

@@ -3,8 +3,8 @@
 //! The link holds a single-use code, which the page exchanges for the token of all later calls. There is no cookie, because
 //! cookies are shared between ports.
 
+use super::HttpError;
 use crate::cli::messages;
-use crate::cli::workbench::rejection::Rejection;
 use crate::cli::workbench::worker::lock;
 use axum::extract::{Request, State};
 use axum::http::{HeaderValue, Method, StatusCode};
@@ -44,32 +44,32 @@ impl Guard {
     }
 
     /// Returns the token for the current code, and prints a link with a new one.
-    pub fn exchange(&self, code: &str) -> Result<&str, Rejection> {
-        let next = new_secret().map_err(|error| Rejection(StatusCode::INTERNAL_SERVER_ERROR, error.to_string()))?;
+    pub fn exchange(&self, code: &str) -> Result<&str, HttpError> {
+        let next = new_secret().map_err(|error| HttpError(StatusCode::INTERNAL_SERVER_ERROR, error.to_string()))?;
         match lock(&self.code) {
             mut current if are_equal(code, &current) => *current = next,
-            _ => return Err(Rejection::forbidden("This link has been used. Open the newest link in the terminal.")),
+            _ => return Err(forbidden("This link has been used. Open the newest link in the terminal.")),
         }
         messages::say(&format!("Link for a further tab: {}", self.link()));
         Ok(&self.token)
     }
 
-    fn admit(&self, request: &Request) -> Result<(), Rejection> {
+    fn admit(&self, request: &Request) -> Result<(), HttpError> {
         let header = |name: &str| request.headers().get(name).map(|value| value.to_str().unwrap_or_default());
         let (path, is_post) = (request.uri().path(), request.method() == Method::POST);
         // A site that has made its own name resolve to this machine sends that name.
         if header("host") != Some(&self.host) {
-            return Err(Rejection::forbidden("The Host header is not that of the workbench."));
+            return Err(forbidden("The Host header is not that of the workbench."));
         }
         if header("origin").map_or(is_post, |origin| origin.strip_prefix("http://") != Some(&self.host)) {
-            return Err(Rejection::forbidden("The Origin header is not that of the workbench."));
+            return Err(forbidden("The Origin header is not that of the workbench."));
         }
         if is_post && header("content-type").and_then(|kind| kind.split(';').next()) != Some("application/json") {
-            return Err(Rejection(StatusCode::UNSUPPORTED_MEDIA_TYPE, "The body must be application/json.".to_owned()));
+            return Err(HttpError(StatusCode::UNSUPPORTED_MEDIA_TYPE, "The body must be application/json.".to_owned()));
         }
         let token = header("authorization").and_then(|value| value.strip_prefix("Bearer ")).unwrap_or_default();
         if path.starts_with("/api/") && path != "/api/session" && !are_equal(token, &self.token) {
-            return Err(Rejection(StatusCode::UNAUTHORIZED, "Open the newest link in the terminal.".to_owned()));
+            return Err(HttpError(StatusCode::UNAUTHORIZED, "Open the newest link in the terminal.".to_owned()));
         }
         Ok(())
     }
@@ -85,6 +85,10 @@ pub async fn check(State(guard): State<Arc<Guard>>, request: Request, next: Next
         response.headers_mut().insert(name, HeaderValue::from_static(value));
     }
     response
+}
+
+fn forbidden(message: &str) -> HttpError {
+    HttpError(StatusCode::FORBIDDEN, message.to_owned())
 }
 
 /// Returns 256 random bits in hexadecimal.

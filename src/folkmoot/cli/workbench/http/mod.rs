@@ -4,7 +4,6 @@ mod assets;
 mod guard;
 
 use super::api::{Reply, Workbench, parse};
-use super::rejection::Rejection;
 use super::start;
 use axum::Router;
 use axum::body::{Body, Bytes, to_bytes};
@@ -12,6 +11,7 @@ use axum::extract::{Path, Request, State};
 use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post};
+use folkmoot_workbench::rejection::{Cause, Rejection};
 use guard::Guard;
 use hyper::server::conn::http1;
 use hyper_util::rt::{TokioIo, TokioTimer};
@@ -70,27 +70,27 @@ async fn accept_connections(listener: TcpListener, router: Router) {
     }
 }
 
-async fn read_body(request: Request, max_mb: usize) -> Result<Bytes, Rejection> {
+async fn read_body(request: Request, max_mb: usize) -> Result<Bytes, HttpError> {
     let read = tokio::time::timeout(READ_TIMEOUT, to_bytes(request.into_body(), max_mb * 1_000_000)).await;
-    let read = read.map_err(|_| Rejection(StatusCode::REQUEST_TIMEOUT, "The request took too long to arrive.".to_owned()))?;
-    read.map_err(|_| Rejection(StatusCode::PAYLOAD_TOO_LARGE, format!("The request is larger than {max_mb} MB.")))
+    let read = read.map_err(|_| HttpError(StatusCode::REQUEST_TIMEOUT, "The request took too long to arrive.".to_owned()))?;
+    read.map_err(|_| HttpError(StatusCode::PAYLOAD_TOO_LARGE, format!("The request is larger than {max_mb} MB.")))
 }
 
-async fn exchange_code(State(guard): State<Arc<Guard>>, request: Request) -> Result<Reply, Rejection> {
+async fn exchange_code(State(guard): State<Arc<Guard>>, request: Request) -> Result<Reply, HttpError> {
     let body: Value = parse(&read_body(request, MAX_BODY_MB).await?)?;
     Ok(Reply::Json(json!({ "token": guard.exchange(body["code"].as_str().unwrap_or_default())? })))
 }
 
-async fn act(State(workbench): State<Arc<Workbench>>, Path(action): Path<String>, request: Request) -> Result<Reply, Rejection> {
+async fn act(State(workbench): State<Arc<Workbench>>, Path(action): Path<String>, request: Request) -> Result<Reply, HttpError> {
     let body = read_body(request, if action == "import" { MAX_IMPORT_MB } else { MAX_BODY_MB }).await?;
     answer(move || workbench.post(&action, &body)).await
 }
 
 /// Computes an answer on another thread. A panic fails only this request.
-async fn answer(work: impl FnOnce() -> Result<Reply, Rejection> + Send + 'static) -> Result<Reply, Rejection> {
+async fn answer(work: impl FnOnce() -> Result<Reply, Rejection> + Send + 'static) -> Result<Reply, HttpError> {
     let failed =
-        |_| Rejection(StatusCode::INTERNAL_SERVER_ERROR, "Folkmoot failed here; the terminal has the details.".to_owned());
-    tokio::task::spawn_blocking(work).await.map_err(failed)?
+        |_| HttpError(StatusCode::INTERNAL_SERVER_ERROR, "Folkmoot failed here; the terminal has the details.".to_owned());
+    Ok(tokio::task::spawn_blocking(work).await.map_err(failed)??)
 }
 
 async fn stream_events(State(workbench): State<Arc<Workbench>>) -> Response {
@@ -109,7 +109,22 @@ impl IntoResponse for Reply {
     }
 }
 
-impl IntoResponse for Rejection {
+/// A status, and a sentence for the user.
+pub struct HttpError(StatusCode, String);
+
+impl From<Rejection> for HttpError {
+    fn from(Rejection(cause, message): Rejection) -> HttpError {
+        let status = match cause {
+            Cause::Invalid => StatusCode::BAD_REQUEST,
+            Cause::Forbidden => StatusCode::FORBIDDEN,
+            Cause::Unknown => StatusCode::NOT_FOUND,
+            Cause::Failed => StatusCode::INTERNAL_SERVER_ERROR,
+        };
+        HttpError(status, message)
+    }
+}
+
+impl IntoResponse for HttpError {
     fn into_response(self) -> Response {
         (self.0, Reply::Json(json!({ "error": self.1 }))).into_response()
     }

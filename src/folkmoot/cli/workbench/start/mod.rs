@@ -6,11 +6,11 @@ pub mod record;
 pub use questions::scenario_text;
 
 use super::folder;
-use super::rejection::Rejection;
 use crate::cli::shipped::{self, Kind, SECTIONS};
-use crate::edit::{TextFile, Tree};
 use crate::scenario::{Preset, Scenario};
 use crate::text::capital;
+use folkmoot_workbench::edit::{TextFile, Tree};
+use folkmoot_workbench::rejection::Rejection;
 use serde_json::{Value, json};
 
 /// The examples that get a card.

@@ -1,10 +1,10 @@
 //! Six questions whose answers are edits to a template.
 
-use crate::cli::workbench::editor::plain_number;
-use crate::cli::workbench::rejection::Rejection;
-use crate::edit::{Tree, apply, quoted, rewrite};
 use crate::scenario::Scenario;
 use folkmoot_base::format;
+use folkmoot_workbench::edit::{Tree, apply, quoted, rewrite};
+use folkmoot_workbench::editor::plain_number;
+use folkmoot_workbench::rejection::Rejection;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;

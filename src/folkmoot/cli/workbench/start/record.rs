@@ -3,11 +3,11 @@
 use crate::cli::records::fit::CAVEAT;
 use crate::cli::result_folders::report_set_aside;
 use crate::cli::workbench::folder;
-use crate::cli::workbench::rejection::Rejection;
 use crate::folder::{Existing, WRITTEN, Writer, written_list};
 use crate::records::{Fit, FitOptions, Record, fit, import_contents};
 use crate::scenario::{Problem, Problems, Severity};
 use base64::prelude::{BASE64_STANDARD, Engine};
+use folkmoot_workbench::rejection::Rejection;
 use serde::Deserialize;
 use std::fs;
 use std::path::{Path, PathBuf};

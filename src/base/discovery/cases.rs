@@ -1,0 +1,154 @@
+//! The data for scenario discovery: points with their inputs and counts of runs and cases.
+
+use crate::dice::{Dice, Key, Purpose};
+use crate::stats::Crossing;
+use std::ops::Add;
+
+/// The values of an input, one per point.
+#[derive(Clone, Debug, PartialEq)]
+pub enum InputValues {
+    /// Numbers that can be cut off at an end; all finite.
+    Numbers(Vec<f64>),
+    /// Classes without an order, numbered from 0 to `n - 1`.
+    Classes {
+        /// How many there are.
+        n: usize,
+        /// The class of each point.
+        of: Vec<usize>,
+    },
+}
+
+/// An input.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Input {
+    /// What it is called.
+    pub name: String,
+    /// Its values.
+    pub values: InputValues,
+    /// What people multiply its numbers by when they write them; limits get few digits on that scale. 0 keeps limits half way
+    /// between two values, for inputs of few levels.
+    pub shown: f64,
+}
+
+/// Points.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Cases {
+    /// Their inputs.
+    pub inputs: Vec<Input>,
+    /// Runs of each point, at least 1.
+    pub runs: Vec<u64>,
+    /// How many of them are cases.
+    pub hits: Vec<u64>,
+    /// Which points share their luck.
+    pub crossing: Crossing,
+}
+
+/// Runs of some points together.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct CaseCount {
+    /// Points.
+    pub points: usize,
+    /// Runs.
+    pub runs: u64,
+    /// How many of them are cases.
+    pub hits: u64,
+}
+
+impl Add for CaseCount {
+    type Output = CaseCount;
+
+    fn add(self, other: CaseCount) -> CaseCount {
+        CaseCount { points: self.points + other.points, runs: self.runs + other.runs, hits: self.hits + other.hits }
+    }
+}
+
+impl CaseCount {
+    /// The share of runs that are cases; `None` without runs.
+    pub fn density(self) -> Option<f64> {
+        (self.runs > 0).then(|| self.hits as f64 / self.runs as f64)
+    }
+
+    /// The same, 0 without runs.
+    pub(super) fn density_or_zero(self) -> f64 {
+        self.density().unwrap_or(0.0)
+    }
+}
+
+impl Cases {
+    /// Points.
+    pub fn len(&self) -> usize {
+        self.runs.len()
+    }
+
+    /// Whether there are none.
+    pub fn is_empty(&self) -> bool {
+        self.runs.is_empty()
+    }
+
+    /// Counts the points that are asked for.
+    pub fn tally(&self, wanted: impl Fn(usize) -> bool) -> CaseCount {
+        (0..self.len()).filter(|&point| wanted(point)).map(|point| self.count(point)).fold(CaseCount::default(), CaseCount::add)
+    }
+
+    /// A single point.
+    pub(super) fn count(&self, point: usize) -> CaseCount {
+        CaseCount { points: 1, runs: self.runs[point], hits: self.hits[point] }
+    }
+
+    /// Some of the points in random order, by their place among them; those that share their luck stay together.
+    pub(super) fn permutation(&self, among: &[usize], dice: &Dice, what: &str, number: u64) -> Vec<usize> {
+        let crossing = self.crossing.among(among);
+        match crossing.is_crossed() {
+            true => crossing.order(among.len(), &mut dice.stream(Purpose::Resample, Key::of(what).nth(number), Key::NONE, 0)),
+            false => order_of(among.len(), dice, what, number),
+        }
+    }
+
+    /// The same points with what came out of them changed about: the `n`-th of `among` gets that of the `order[n]`-th.
+    pub(super) fn shuffled(&self, among: &[usize], order: &[usize]) -> Cases {
+        let mut shuffled = self.clone();
+        for (to, from) in among.iter().zip(order) {
+            shuffled.runs[*to] = self.runs[among[*from]];
+            shuffled.hits[*to] = self.hits[among[*from]];
+        }
+        shuffled
+    }
+}
+
+/// A random order of `n` things.
+pub fn order_of(n: usize, dice: &Dice, what: &str, number: u64) -> Vec<usize> {
+    let mut keys = vec![0.0; n];
+    dice.fill(Purpose::Resample, Key::of(what).nth(number), Key::NONE, &mut keys);
+    argsort(&keys)
+}
+
+/// The indices of `keys` in ascending order of their values; ties keep their order.
+pub(super) fn argsort(keys: &[f64]) -> Vec<usize> {
+    let mut order: Vec<usize> = (0..keys.len()).collect();
+    order.sort_by(|&a, &b| keys[a].total_cmp(&keys[b]).then(a.cmp(&b)));
+    order
+}
+
+#[cfg(test)]
+pub(super) mod tests {
+    use super::*;
+
+    /// Points with two uniform inputs and one that means nothing, one run each; a case with this probability.
+    pub fn planted(n: usize, chance: impl Fn(f64, f64) -> f64) -> Cases {
+        let dice = Dice::new(3, 0);
+        let column = |name: &str| -> Vec<f64> {
+            let mut numbers = vec![0.0; n];
+            dice.fill(Purpose::Design, Key::of(name), Key::NONE, &mut numbers);
+            numbers
+        };
+        let (a, b, noise, luck) = (column("a"), column("b"), column("noise"), column("luck"));
+        let hits = (0..n).map(|point| u64::from(luck[point] < chance(a[point], b[point]))).collect();
+        let input = |(name, numbers)| Input { name: String::from(name), values: InputValues::Numbers(numbers), shown: 1.0 };
+        Cases {
+            inputs: [("a", a), ("b", b), ("noise", noise)].map(input).into(),
+            runs: vec![1; n],
+            hits,
+            crossing: Crossing::default(),
+        }
+    }
+}

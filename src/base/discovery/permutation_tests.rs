@@ -1,0 +1,104 @@
+//! Permutation tests over points: whether a limit is significant, and whether there is a box at all.
+
+use super::bounds::Bounds;
+use super::box_selection::excess;
+use super::cases::{CaseCount, Cases};
+use super::sorted_inputs::SortedInputs;
+use super::trajectory::{Patience, Step, peel_and_paste};
+use crate::dice::Dice;
+use crate::theory::binomial;
+use rayon::prelude::*;
+
+/// A limited input of a box.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Restriction {
+    /// Number of the input.
+    pub input: usize,
+    /// How dense the box is without this limit.
+    pub density_without: f64,
+    /// How probable it is that a limit which means nothing makes the box as dense: with one run per point the quasi-p value of
+    /// Bryant and Lempert (binomial), else by shuffling points.
+    pub p: f64,
+}
+
+/// Shuffles that a limit is put to.
+const N_PERMUTATIONS: u64 = 999;
+/// Shuffles that the search is put to.
+pub const SEARCHES: u64 = 199;
+
+/// The limits of a box, each with what speaks for it; `open` points are searched.
+pub fn restrictions(cases: &Cases, open: &[bool], bounds: &Bounds, seed: u64) -> Vec<Restriction> {
+    let single = cases.runs.iter().all(|runs| *runs == 1) && !cases.crossing.is_crossed();
+    let with = cases.tally(|point| open[point] && bounds.hold(cases, point));
+    let of = |input: usize| {
+        let is_near = |point: usize| open[point] && bounds.hold_but(cases, point, input);
+        let without = cases.tally(is_near);
+        let p = if single {
+            quasi_p_value(with, without)
+        } else {
+            let near: Vec<usize> = (0..cases.len()).filter(|point| is_near(*point)).collect();
+            permutation_p_value(cases, &near, bounds, with.density_or_zero(), &Dice::new(seed, input as u64))
+        };
+        Restriction { input, density_without: without.density_or_zero(), p }
+    };
+    bounds.restricted().into_iter().map(of).collect()
+}
+
+/// At least so many cases among so many runs, if each were one with the probability that it has without the limit.
+fn quasi_p_value(with: CaseCount, without: CaseCount) -> f64 {
+    let (Ok(runs), Ok(hits)) = (u32::try_from(with.runs), u32::try_from(with.hits)) else { return 0.0 };
+    binomial::at_least(runs, without.density_or_zero(), hits).min(1.0)
+}
+
+/// The share of shuffles of the points near a box in which it is as dense as was `seen`.
+fn permutation_p_value(cases: &Cases, near: &[usize], bounds: &Bounds, seen: f64, dice: &Dice) -> f64 {
+    let inside: Vec<usize> = (0..near.len()).filter(|&at| bounds.hold(cases, near[at])).collect();
+    share(N_PERMUTATIONS, |shuffle| {
+        let order = cases.permutation(near, dice, "limit", shuffle);
+        let sum = |of: &[u64]| inside.iter().map(|&at| of[near[order[at]]]).sum::<u64>() as f64;
+        sum(&cases.hits) >= seen * sum(&cases.runs) - 1e-9
+    })
+}
+
+/// The share of so many shuffles in which something comes up again, the one in which it was seen among them.
+pub fn share(shuffles: u64, comes_up: impl Fn(u64) -> bool + Sync) -> f64 {
+    let times = (0..shuffles).into_par_iter().filter(|shuffle| comes_up(*shuffle)).count();
+    (1 + times) as f64 / (shuffles + 1) as f64
+}
+
+/// The share of shuffles of what came out of the open points in which a search finds a box that stands out as much as the best of these
+/// steps: whether there is a box at all.
+pub fn search_p(cases: &Cases, order: &SortedInputs, open: &[bool], patience: Patience, (steps, seed): (&[Step], u64)) -> f64 {
+    let most = |steps: &[Step]| steps.iter().map(|step| excess(step, &steps[0])).fold(0.0, f64::max);
+    let seen = most(steps);
+    if seen <= 0.0 {
+        return 1.0;
+    }
+    let among: Vec<usize> = (0..cases.len()).filter(|&point| open[point]).collect();
+    let dice = Dice::new(seed, 0);
+    share(SEARCHES, |shuffle| {
+        let shuffled = cases.shuffled(&among, &cases.permutation(&among, &dice, "search", shuffle));
+        most(&peel_and_paste(&shuffled, order, open, patience)) >= seen - 1e-12
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::Limit;
+    use super::super::cases::tests::planted;
+    use super::*;
+
+    #[test]
+    fn a_limit_that_matters_is_told_from_one_that_does_not() {
+        let cases = planted(400, |a, _| if a < 0.4 { 0.8 } else { 0.1 });
+        let bounds = Bounds::free(&cases)
+            .with(0, Limit::Between { low: None, high: Some(0.4) })
+            .with(2, Limit::Between { low: Some(0.1), high: None });
+        let found = restrictions(&cases, &[true; 400], &bounds, 1);
+        assert!(found[0].p < 1e-6 && found[1].p > 0.2, "{found:?}");
+        // The same with two runs per point, which are no more evidence than one.
+        let doubled = Cases { runs: vec![2; 400], hits: cases.hits.iter().map(|hits| 2 * hits).collect(), ..cases };
+        let found = restrictions(&doubled, &[true; 400], &bounds, 1);
+        assert!(found[0].p <= 0.001 && found[1].p > 0.2, "{found:?}");
+    }
+}

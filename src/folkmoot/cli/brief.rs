@@ -1,0 +1,190 @@
+//! `folkmoot brief`: one page on which funders decide between rule sets.
+
+use super::command_line::Line;
+use super::number_format::aligned_table;
+use super::printing::{self, Browsers};
+use super::progress::with_variant_bar;
+use super::run_options::{self, STOP};
+use super::scenario::EditOptions;
+use super::variant::{self, Alternative, Files};
+use super::{Failure, Output, messages};
+use crate::error::Error;
+use crate::experiment::brief::{BriefRequest, Priorities, brief};
+use crate::export::brief::html;
+use crate::folder::{csv_table, refuse_results};
+use crate::report::brief::{AssumptionsReport, BriefReport, PageOptions};
+use std::num::NonZeroUsize;
+use std::path::{Path, PathBuf};
+use std::process::ExitCode;
+
+const EXAMPLES: &str = "\
+Examples:
+  folkmoot new partnership
+  folkmoot new board_approval
+  folkmoot brief partnership.toml board_approval.toml --trials 200
+  folkmoot brief partnership.toml board_approval.toml --quick --honest --priority speed,delivery
+  folkmoot brief partnership.toml --quick --out week \\
+      --with 'A week to object:decisions.operational.route.review.optimistic.window=\"7 days\"'
+
+The page recommends a rule set, and states its drawbacks and the assumptions behind the choice.
+Gains and drawbacks are measured against the first rule set, so put the present rules first.
+A rule set that does not work is out, whatever the priorities: its meetings hardly ever reach their
+quorum, it ends in a standstill clearly more often than another, or it delivers less than half of
+the best positive value. Among the rest, the first difference that is significant and larger than
+its threshold decides, in the order of --priority. A lead that comes from doing less, or from
+running out of money, earns no credit. Thresholds are 5 percentage points unless stated:
+  power      the top member's power over spending; decisions that teams take alone; the shortfall
+             if the largest funder leaves
+  delivery   value delivered (5 %); requests left undecided, or unfunded (15 points); good requests
+             rejected; bad ideas funded
+  safety     runs that end in a standstill, or without money (10 points); money lost to theft and
+             audits (1 % of all money); funders who leave
+  speed      the typical wait (1 day); the long wait (7 days)
+Each assumption is halved and doubled for all rule sets, using common random numbers. The page shows
+the assumptions that would change the recommendation, or remove a lead that it claims.
+
+With --json: {rule_sets, recommendation: {rule_set, runner_up, tied, unworkable, priority,
+decided_by, is_sure, loses_on, compared_with}, priority, other_orders: [{priority, rule_set}], rows:
+[{id, label, note, priority, more_is_better, threshold, is_shown, values: [{value, interval, text,
+tick}]}], power_balance, sensitivity: {n_varied, reversals}, page, results}. The page is written
+too.
+
+`title = \"Partners can object\"`, `currency = \"€\"` and a `[names]` table in a scenario set labels.
+The result folder contains brief.html, which is self-contained, and also brief.pdf and brief.png if
+Chrome, Chromium or Edge is installed. FOLKMOOT_BROWSER names the browser to use, or `none`;
+FOLKMOOT_BROWSER_TIMEOUT is the time limit for each browser call, in seconds [default: 30].";
+
+/// Write a one-page summary that helps funders choose between rule sets
+#[derive(clap::Args)]
+#[command(after_help = EXAMPLES)]
+#[command(mut_arg("set", |set| set.help("Override a value in every scenario by its dotted path; may be repeated")))]
+pub struct Args {
+    #[command(flatten)]
+    files: Files,
+    #[command(flatten)]
+    sets: EditOptions,
+    /// What decides the recommendation, most important first; those omitted follow in the default order [default:
+    /// power,delivery,safety,speed]
+    #[arg(long, value_name = "LIST")]
+    priority: Option<String>,
+    /// Number of runs for each rule set [default: 1000; with --quick 200]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(2..=100_000))]
+    trials: Option<u64>,
+    /// Do not vary the assumptions; the page then omits what would change the recommendation
+    #[arg(long)]
+    quick: bool,
+    /// Add supporting detail: every figure with its interval, every assumption, the details that a paper must report, and the
+    /// individual runs in trials.csv
+    #[arg(long = "for", value_name = "WHOM")]
+    readers: Option<Audience>,
+    /// Random seed [default: the first scenario's seed]
+    #[arg(long, value_name = "S")]
+    seed: Option<u64>,
+    /// Number of threads; does not affect results [default: one per core]
+    #[arg(long, value_name = "T")]
+    threads: Option<NonZeroUsize>,
+    /// Result folder
+    #[arg(long, value_name = "DIR", default_value = "output/brief")]
+    out: PathBuf,
+    #[command(flatten)]
+    supervisor: super::supervisor::SupervisorArgs,
+    /// Print one JSON object instead of text
+    #[arg(long)]
+    json: bool,
+}
+
+/// Who reads the page, beside those who decide.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
+enum Audience {
+    /// Readers who want to check the results.
+    Researchers,
+}
+
+/// Runs per rule set with which each varied assumption is first screened.
+const SCREENING_RUNS: u64 = 50;
+
+/// Writes the page.
+///
+/// # Errors
+/// What is wrong with the request, a scenario, the folder or the machine.
+pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+    args.supervisor.start();
+    let priority = args.priority.as_deref().map(Priorities::parse).transpose()?.unwrap_or_default();
+    let variants = variant::load_all(&args.files, &args.sets, args.seed)?;
+    let browsers = Browsers::from_environment()?;
+    refuse_results(&args.out)?;
+    let trials = args.trials.unwrap_or(if args.quick { 200 } else { 1000 });
+    let options = PageOptions {
+        names: variants.iter().map(Alternative::title).collect(),
+        changes: variants.iter().map(|variant| variant.describe_changes(&variants[0])).collect(),
+        for_researchers: args.readers.is_some(),
+        command: reproducing_command(args, priority, trials, variants[0].scenario.seed),
+    };
+    let compute = |request: &BriefRequest, progress: &mut dyn FnMut(usize)| {
+        BriefReport::compute_by_priority(request, priority, &options, &STOP, progress)
+    };
+    let report = run_with_progress(&variants, trials, if args.quick { 0 } else { SCREENING_RUNS }, args.threads, compute)?;
+    let page = &report.page;
+    let (lead, scope) = (format!("{} {}", page.price, page.condition), page.power.as_ref().map_or("", |power| &power.scope));
+    let summary = [page.finding.as_str(), lead.trim(), scope, &page.decide];
+    let text = || summary.iter().filter(|line| !line.is_empty()).fold(String::new(), |text, line| text + line + "\n");
+    let output = Output::new(args.json, text, || &report).file("brief.html", html(page).into_bytes());
+    // An empty file removes the table of an earlier page.
+    let output = output.file("trials.csv", if options.for_researchers { report.trials_csv() } else { Vec::new() });
+    let file = args.out.join("brief.html");
+    let output = printing::PRINTED_FILES.iter().fold(output, |output, name| output.file(name, Vec::new()));
+    output.deliver(&args.out, &file)?;
+    // Tables for researchers take as many sheets as they need.
+    let n_sheets = 1 + usize::from(page.attempt.is_some() || !page.timeline.is_empty());
+    printing::print(&browsers, &file, if options.for_researchers { usize::MAX } else { n_sheets })?;
+    if args.quick {
+        messages::say("omit --quick to see which assumptions would change the recommendation");
+    }
+    Ok(ExitCode::SUCCESS)
+}
+
+/// Calls `compute` with a request for the variants and with a progress bar.
+fn run_with_progress<T>(
+    variants: &[Alternative],
+    trials: u64,
+    screened: u64,
+    threads: Option<NonZeroUsize>,
+    compute: impl FnOnce(&BriefRequest, &mut dyn FnMut(usize)) -> Result<Option<T>, Error>,
+) -> Result<T, Failure> {
+    let scenarios: Vec<_> = variants.iter().map(|variant| variant.scenario.clone()).collect();
+    let numbers = variants.iter().map(Alternative::numeric_parameters).collect::<Result<Vec<_>, _>>()?;
+    let (screened, threads) = (screened.min(trials), run_options::thread_count(threads));
+    let request = BriefRequest { scenarios: &scenarios, numbers: &numbers, trials, screened, threads };
+    run_options::install_handlers();
+    with_variant_bar(|progress| compute(&request, progress))?.ok_or_else(run_options::nothing_written)
+}
+
+/// Runs `compare --assumptions`: prints the best rule set when each assumption is halved and doubled.
+///
+/// # Errors
+/// What is wrong with a scenario, the folder or the machine.
+pub fn assumptions(
+    variants: &[Alternative],
+    trials: u64,
+    threads: Option<NonZeroUsize>,
+    out: Option<&Path>,
+) -> Result<ExitCode, Failure> {
+    let names: Vec<String> = variants.iter().map(Alternative::title).collect();
+    let report = run_with_progress(variants, trials, SCREENING_RUNS, threads, |request, progress| {
+        Ok(brief(request, &STOP, progress)?.map(|results| AssumptionsReport::new(request, &names, &results)))
+    })?;
+    let unit = variants[0].scenario.describe_value_unit();
+    let output = Output::from_text(format!("{}\n{unit}\n\n{}", report.summary, aligned_table(&report.table)));
+    let Some(folder) = out else { return output.print() };
+    output.file("assumptions.csv", csv_table(report.table)).deliver(folder, folder)
+}
+
+/// Returns the command that reproduces the page. Absolute paths are reduced to file names, because the page is for other people.
+fn reproducing_command(args: &Args, priority: Priorities, trials: u64, seed: u64) -> String {
+    let bare = |path: &Path| path.file_name().filter(|_| path.is_absolute()).map(PathBuf::from);
+    let names = args.files.scenarios.iter().map(|path| bare(path).unwrap_or_else(|| path.clone()).display().to_string());
+    let line = Line::new("brief").words(names).option("--with", &args.files.with).sets(&args.sets);
+    let line = line.option("--priority", (priority != Priorities::default()).then(|| priority.join(",")));
+    let line = line.option("--for", args.readers.map(|_| "researchers")).flag("--quick", args.quick);
+    line.option("--seed", [seed]).option("--trials", [trials]).0
+}

@@ -1,0 +1,75 @@
+//! Builds a command line that reproduces a result.
+
+use folkmoot_base::text::quoted;
+use folkmoot_model::scenario::NONE;
+use std::fmt::Display;
+use std::path::Path;
+
+/// An edit of a scenario: a dotted path and the value to put there.
+pub type Edit = (String, String);
+
+/// A command, each of its words as a shell takes it.
+pub struct Line(pub String);
+
+impl Line {
+    /// `folkmoot VERB`.
+    pub fn new(verb: &str) -> Line {
+        Line(format!("folkmoot {verb}"))
+    }
+
+    /// The command that reproduces a sweep, without the options that do not affect results.
+    pub fn sweep(file: &str, seed: Option<u64>, replicates: Option<u64>) -> Line {
+        Line::new("sweep").words([file]).option("--seed", seed).option("--replicates", replicates)
+    }
+
+    /// With these words behind it.
+    pub fn words<W: Display>(mut self, words: impl IntoIterator<Item = W>) -> Line {
+        words.into_iter().for_each(|word| self.0 += &format!(" {}", quoted(&word.to_string())));
+        self
+    }
+
+    /// With an option, once for each value.
+    pub fn option<V: Display>(self, name: &str, values: impl IntoIterator<Item = V>) -> Line {
+        values.into_iter().fold(self, |line, value| Line(format!("{} {name}", line.0)).words([value]))
+    }
+
+    /// With an option that takes all values at once, with commas between them; without any, it is left out.
+    pub fn list(self, name: &str, values: &[String]) -> Line {
+        self.option(name, Some(values.join(",")).filter(|_| !values.is_empty()))
+    }
+
+    /// With a flag, if it is set.
+    pub fn flag(self, name: &str, is_set: bool) -> Line {
+        if is_set { Line(format!("{} {name}", self.0)) } else { self }
+    }
+
+    /// With the folder for results, if it was said.
+    pub fn out(self, folder: Option<&Path>) -> Line {
+        self.option("--out", folder.map(Path::display))
+    }
+
+    /// With edits of the scenario.
+    pub fn sets<'e>(self, edits: impl IntoIterator<Item = &'e Edit>) -> Line {
+        let (mut edits, honest) = (Vec::from_iter(edits.into_iter().cloned()), honest_edits());
+        // `--honest` applies after every `--set`, so it can stand only for edits that come last.
+        let is_honest = edits.ends_with(&honest);
+        edits.truncate(edits.len() - if is_honest { honest.len() } else { 0 });
+        self.option("--set", edits.iter().map(|(path, value)| format!("{path}={value}"))).flag("--honest", is_honest)
+    }
+}
+
+/// Returns the edits that `--honest` stands for.
+pub fn honest_edits() -> [Edit; 2] {
+    ["adversary", "captured"].map(|path| (path.to_owned(), NONE.to_owned()))
+}
+
+/// Appends the seed to the edits, as a string if it exceeds TOML's integers.
+pub fn with_seed(edits: &[Edit], seed: Option<u64>) -> Vec<Edit> {
+    let seed = seed.map(|seed| if i64::try_from(seed).is_ok() { seed.to_string() } else { format!("\"{seed}\"") });
+    edits.iter().cloned().chain(seed.map(|seed| ("seed".to_owned(), seed))).collect()
+}
+
+/// Returns the last part of a path. Commands stored in results use it, so that they do not depend on where they were run.
+pub fn file_name(path: &Path) -> String {
+    path.file_name().unwrap_or_default().to_string_lossy().into_owned()
+}

@@ -1,0 +1,32 @@
+//! Presents a brief: words the results of [`crate::experiment::brief`], and renders them as self-contained HTML.
+//!
+//! ```text
+//!   results --> context --> finding, criteria, power, appendix ... --> page --> handout --> html
+//! ```
+
+mod appendix;
+mod comparison_table;
+mod context;
+mod control_costs;
+mod criteria;
+mod figures;
+mod finding;
+mod handout;
+mod html;
+mod page;
+mod power;
+mod rule_sets;
+mod sensitivity;
+mod timeline;
+mod verdict;
+
+// Shared with the other crates of the workspace; not part of the library's interface.
+#[doc(hidden)]
+pub mod alerts;
+#[doc(hidden)]
+pub mod numbers;
+#[doc(hidden)]
+pub mod report;
+
+pub use handout::{Alternative, Appendix, Aspect, Cell, Doubt, Episode, Handout, MOST_SETS, Power, Set, Tick, TimelineRow};
+pub use html::{FONTS, html};

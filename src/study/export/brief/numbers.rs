@@ -1,0 +1,85 @@
+//! Formats the brief's numbers for lay readers, with only the digits that the runs support.
+
+use folkmoot_base::format;
+use folkmoot_model::scenario::Scenario;
+use folkmoot_model::story::words::count;
+
+/// The largest power of ten that is at most a number of at least 1.
+fn floor_power_of_ten(most: f64) -> f64 {
+    std::iter::successors(Some(1.0), |power| Some(power * 10.0)).take_while(|&power| power <= most).last().unwrap_or(1.0)
+}
+
+/// An amount, rounded to what its 95 % interval supports; `half` is half the width of the interval.
+pub fn round_to_interval(value: f64, half: f64) -> f64 {
+    let step = floor_power_of_ten((2.0 * half).max(1.0));
+    (value / step).round() * step
+}
+
+/// The same in words: `€70 000`. What is not 0 is never shown as 0.
+pub fn money(sign: &str, value: f64, half: f64) -> String {
+    let (step, rounded) = (floor_power_of_ten((2.0 * half).max(1.0)), round_to_interval(value, half));
+    let is_less = value > 0.0 && rounded == 0.0;
+    let amount = format::with_currency(sign, &format::fixed(if is_less { step } else { rounded }, 0));
+    if is_less { format!("under {amount}") } else { amount }
+}
+
+fn format_whole_number(number: f64) -> String {
+    if number > 0.0 && number < 0.95 { "under 1".to_owned() } else { format::fixed(number, 0) }
+}
+
+/// A time: days up to 100, then months.
+pub fn format_wait(days: f64) -> String {
+    if days <= 0.0 {
+        return "the same day".to_owned();
+    }
+    let (number, what) = if days <= 100.0 { (days, "day") } else { (days / DAYS_PER_MONTH, "month") };
+    let number = format_whole_number(number);
+    format!("{number} {what}{}", if number.ends_with(" 1") || number == "1" { "" } else { "s" })
+}
+
+const DAYS_PER_YEAR: f64 = 365.25;
+const DAYS_PER_MONTH: f64 = DAYS_PER_YEAR / 12.0;
+
+/// Whether a number of years is a whole one, as near as a calendar goes.
+fn is_whole_years(years: f64) -> bool {
+    years > 0.9 && (years - years.round()).abs() < 0.02
+}
+
+/// How much longer or faster, in words: `five weeks`, `one day`.
+pub fn duration_words(days: f64) -> String {
+    let days = days.abs();
+    // The nearer of so many weeks and so many months.
+    let off = |unit: f64| (days - unit * (days / unit).round()).abs();
+    let (number, what) = match days {
+        _ if days < 13.5 => (days, "day"),
+        _ if days <= 60.0 && off(7.0) <= off(DAYS_PER_MONTH) => (days / 7.0, "week"),
+        _ if is_whole_years(days / DAYS_PER_YEAR) => (days / DAYS_PER_YEAR, "year"),
+        _ => (days / DAYS_PER_MONTH, "month"),
+    };
+    let n = number.round().max(1.0) as u32;
+    format!("{} {what}{}", count(n), if n == 1 { "" } else { "s" })
+}
+
+/// Returns the small print of the shortfall if the largest funder leaves, which names its period.
+pub fn describe_shortfall_period(scenarios: &[&Scenario]) -> String {
+    let length = |scenario: &&Scenario| duration_words(scenario.clock.days(scenario.horizon));
+    let lengths = folkmoot_base::format::distinct(scenarios.iter().map(length));
+    format!("of plans for the rest of the {}", lengths.join(" or ")).replace("the one ", "the ")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn no_digit_is_shown_that_the_trials_do_not_support() {
+        let shown = [(70_479.0, 2_450.0), (3_612.0, 420.0), (12.0, 300.0), (0.0, 0.0), (1_234_567.0, 10.0)];
+        let shown = shown.map(|(value, half)| money("€", value, half));
+        assert_eq!(shown, ["€70 000", "€3 600", "under €100", "€0", "€1 234 570"]);
+        assert_eq!([0.4, 1.2, 11.0, 95.0, 125.0].map(format_wait), ["under 1 day", "1 day", "11 days", "95 days", "4 months"]);
+        assert_eq!(
+            [0.7, -1.2, 32.0, 36.0, 80.0, 730.0].map(duration_words),
+            ["one day", "one day", "one month", "five weeks", "three months", "two years"]
+        );
+    }
+}

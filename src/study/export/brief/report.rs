@@ -1,0 +1,133 @@
+//! The reports of `folkmoot brief` and `folkmoot compare --assumptions`, which `folkmoot::report::brief` exports.
+
+pub use super::figures::{Advice, CriterionReport, CriterionValue, OtherOrder, Reversal, SensitivityFindings};
+pub use super::page::PageOptions;
+
+use super::context::Context;
+use super::{Handout, MOST_SETS};
+use super::{appendix, figures, page, sensitivity};
+use crate::error::{Error, refusal};
+use crate::experiment::brief::{self as experiment, Brief, BriefRequest, Priorities};
+use folkmoot_model::metrics::PowerBalance;
+use serde::Serialize;
+use std::sync::atomic::AtomicBool;
+
+/// The longest name of a rule set that fits on the page, in characters.
+pub const MAX_NAME_LENGTH: usize = 36;
+
+/// A one-page comparison of rule sets, and the results behind it.
+#[derive(Serialize)]
+pub struct BriefReport {
+    /// The names of the rule sets. Every list by rule set has this order.
+    pub rule_sets: Vec<String>,
+    /// Which rule set to choose.
+    pub recommendation: Advice,
+    /// The order of priorities that decided.
+    pub priority: Priorities,
+    /// What each of the 23 other orders recommends.
+    pub other_orders: Vec<OtherOrder>,
+    /// Every criterion, in the order in which they decide.
+    pub rows: Vec<CriterionReport>,
+    /// By rule set, who gives the money and who holds power, as means over the runs.
+    pub power_balance: Vec<PowerBalance>,
+    /// The assumptions that change the recommendation.
+    pub sensitivity: SensitivityFindings,
+    /// The content of the page.
+    pub page: Handout,
+    /// The simulation results. Rule sets are in the order of `page.sets`.
+    pub results: Brief,
+}
+
+impl BriefReport {
+    /// Simulates two to five rule sets and builds the page with the default priorities. Returns `None` if `stop` is set
+    /// before the runs end.
+    ///
+    /// `progress` is called at the start of each step, with the total number of steps.
+    ///
+    /// # Errors
+    /// If there are too few or too many rule sets, a name is too long or repeated, or the runs do not fit in memory.
+    ///
+    /// # Panics
+    /// If `options` has fewer names or changes than there are scenarios.
+    pub fn compute(
+        request: &BriefRequest,
+        options: &PageOptions,
+        stop: &AtomicBool,
+        progress: &mut dyn FnMut(usize),
+    ) -> Result<Option<BriefReport>, Error> {
+        BriefReport::compute_by_priority(request, Priorities::default(), options, stop, progress)
+    }
+
+    /// As [`BriefReport::compute`], but `priority` decides the recommendation.
+    ///
+    /// # Errors
+    /// As [`BriefReport::compute`].
+    ///
+    /// # Panics
+    /// As [`BriefReport::compute`].
+    pub fn compute_by_priority(
+        request: &BriefRequest,
+        priority: Priorities,
+        options: &PageOptions,
+        stop: &AtomicBool,
+        progress: &mut dyn FnMut(usize),
+    ) -> Result<Option<BriefReport>, Error> {
+        check_names(&options.names)?;
+        let Some(results) = experiment::brief_by_priority(request, priority, stop, progress)? else { return Ok(None) };
+        let context = Context::new(request.scenarios, &options.names, &results);
+        Ok(Some(BriefReport {
+            rule_sets: options.names.clone(),
+            recommendation: figures::advice(&context),
+            priority,
+            other_orders: figures::other_orders(&context),
+            rows: figures::criterion_reports(&context),
+            sensitivity: figures::sensitivity_findings(&context),
+            page: page::build_page(&context, options, request.screened == 0),
+            power_balance: context.balances,
+            results,
+        }))
+    }
+
+    /// Returns the content of `trials.csv`: one row per run and rule set.
+    pub fn trials_csv(&self) -> Vec<u8> {
+        appendix::trials_csv(&self.results.trials, &self.page.sets)
+    }
+}
+
+/// The best rule set when each assumption is halved and doubled.
+#[derive(Serialize)]
+pub struct AssumptionsReport {
+    /// The recommendation and the assumptions that reverse it, in one line.
+    pub summary: String,
+    /// A header, then one row per value of each assumption, as in `assumptions.csv`.
+    pub table: Vec<Vec<String>>,
+}
+
+impl AssumptionsReport {
+    /// Summarises the `results` that [`experiment::brief`] returned for `request`. `names` has one name for each scenario.
+    pub fn new(request: &BriefRequest, names: &[String], results: &Brief) -> AssumptionsReport {
+        let context = Context::new(request.scenarios, names, results);
+        let sentences = Vec::from_iter(context.alerts().into_iter().chain([sensitivity::summarise_assumptions(&context)]));
+        AssumptionsReport { summary: sentences.join(" "), table: appendix::assumption_rows(&context) }
+    }
+}
+
+/// Checks that the rule sets fit on the page and can be distinguished.
+fn check_names(names: &[String]) -> Result<(), Error> {
+    if !(2..=MOST_SETS).contains(&names.len()) {
+        let found = format!("{} rule sets", names.len());
+        return Err(refusal("the command line".as_ref(), found, "two to five", "`folkmoot compare` accepts any number"));
+    }
+    for (at, name) in names.iter().enumerate() {
+        if name.chars().count() > MAX_NAME_LENGTH {
+            let expected = format!("a name of at most {MAX_NAME_LENGTH} characters");
+            let hint = "set a shorter name with `title = \"...\"` in the scenario";
+            return Err(refusal("the page".as_ref(), format!("`{name}`"), expected, hint));
+        }
+        if names[..at].contains(name) {
+            let hint = "rename one rule set with `title = \"...\"` in its scenario";
+            return Err(refusal("the page".as_ref(), format!("`{name}` twice"), "distinct names", hint));
+        }
+    }
+    Ok(())
+}

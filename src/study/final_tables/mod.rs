@@ -1,0 +1,7 @@
+//! Turns finished rows into the final tables of a result folder, and has its plots drawn. [`crate::export`] has the public items.
+
+pub mod answers;
+mod scenario;
+pub mod sweep;
+
+pub use scenario::finish;

@@ -1,0 +1,129 @@
+//! Writes the result folder of a sweep: tables of points, runs and summaries, and a plot over the levers.
+//!
+//! ```text
+//!   points.csv   a row per point: its id and its axes         runs.csv      a row per run: point, replicate, axes, metrics
+//!   summary.csv  a row per point and metric                   plots/levers  what the levers do
+//!   series.csv   a row per date, metric and point, where the experiment asks for it
+//! ```
+
+mod plot_data;
+mod series;
+mod summaries;
+
+pub(super) use summaries::summarise_points;
+pub use summaries::{SweepSummary, read_back};
+
+use crate::error::Error;
+use crate::folder::columns::OF_SUMMARY;
+use crate::folder::{Folder, Layout, RAW, Rows, SEED, SERIES, Stem, column_names, csv_cell, layout, raw, summary, table};
+use crate::plan::{Plan, Point};
+use crate::plots::Plots;
+use crate::runs::Dates;
+use folkmoot_model::metrics::StageLedger;
+use rayon::ThreadPool;
+
+/// The shape of the rows of a sweep.
+pub fn layout(plan: &Plan) -> Layout {
+    let stem = |point: &Point| Stem {
+        point: point.id.clone(),
+        cells: comma_prefixed_cells(&point.values),
+        dates: Dates::of(&point.scenario),
+    };
+    let axes: Vec<String> = plan.axes.iter().map(|axis| axis.path.clone()).collect();
+    let header = layout::header(&plan.columns, &comma_prefixed_cells(&axes));
+    let dated = plan.dated.iter().map(|&column| plan.columns[column].id.clone()).collect();
+    let n_stage_values = if plan.counts_stages { StageLedger::n_values(&plan.base) } else { 0 };
+    let layout = Layout::new(plan.points.iter().map(stem).collect(), plan.columns.len(), dated, header);
+    Layout { n_stage_values, model_version: plan.model_version.clone(), ..layout }
+}
+
+fn comma_prefixed_cells(cells: &[String]) -> String {
+    cells.iter().map(|cell| format!(",{}", csv_cell(cell))).collect()
+}
+
+/// `points.csv`. With the seed of its world beside it, one `run` gives the rows of a point again.
+pub fn points(plan: &Plan) -> Vec<u8> {
+    let seeds = plan.has_seeds();
+    let paths = plan.axes.iter().map(|axis| axis.path.clone());
+    let header = std::iter::once("point".to_owned()).chain(paths).chain(seeds.then(|| SEED.to_owned()));
+    let row = |point: &Point| {
+        let seed = seeds.then(|| point.scenario.seed.to_string());
+        std::iter::once(point.id.clone()).chain(point.values.clone()).chain(seed).collect::<Vec<String>>()
+    };
+    table::csv(std::iter::once(header.collect()).chain(plan.points.iter().map(row)))
+}
+
+/// `design.csv`: which point each row of the design is.
+pub fn design(plan: &Plan) -> Vec<u8> {
+    let header = ["row", "point"].map(str::to_owned);
+    let row = |(row, point): (usize, &usize)| [row.to_string(), plan.points[*point].id.clone()];
+    table::csv(std::iter::once(header).chain(plan.rows.iter().enumerate().map(row)))
+}
+
+/// A sweep that has all its rows.
+pub struct Ending<'e> {
+    /// Where it goes.
+    pub folder: &'e Folder,
+    /// What ran.
+    pub plan: &'e Plan,
+    /// The line that gives the same results.
+    pub command: &'e str,
+    /// Who works; it changes no byte.
+    pub threads: &'e ThreadPool,
+    /// Whether the course of every run is wanted.
+    pub raw: bool,
+    /// Which plot files to write.
+    pub plots: Plots,
+}
+
+/// Writes the course of every run if it is wanted, and takes away what an earlier sweep may have left of it; `order` holds the point
+/// of each row.
+///
+/// # Errors
+/// As [`finish`].
+pub fn finish_raw(ending: &Ending, rows: &Rows, order: &[u32]) -> Result<(), Error> {
+    if ending.raw && !ending.plan.dated.is_empty() {
+        return raw::write(ending.folder, rows, order, ending.threads);
+    }
+    ending.folder.remove(RAW)
+}
+
+/// Writes `summary.csv`, `series.csv` if it is asked for, and the picture of a finished sweep; `order` holds the point of each row.
+///
+/// # Errors
+/// When the sidecar cannot be read or the disk refuses. Each file is then either as it was or whole.
+pub fn finish(ending: &Ending, rows: &Rows, order: &[u32]) -> Result<SweepSummary, Error> {
+    let Ending { folder, plan, command, threads, plots, .. } = *ending;
+    let (told, hashed) = threads.install(|| rayon::join(|| summarise_points(plan, rows, order, threads), || folder.hash_runs()));
+    let told = told?;
+    hashed?;
+    folder.write("summary.csv", &summary_csv(plan, &told))?;
+    if plan.dated.is_empty() {
+        folder.remove(SERIES)?;
+    } else {
+        series::write(ending, rows, order)?;
+    }
+    finish_raw(ending, rows, order)?;
+    #[cfg(feature = "plots")]
+    let undrawn = crate::plots::draw::write_levers(
+        folder,
+        &crate::plots::survey::Survey::of_sweep(plan, &told, command, rows.counts()),
+        plots,
+    )
+    .err();
+    #[cfg(not(feature = "plots"))]
+    let (_, _, undrawn) = (command, plots, None);
+    Ok(SweepSummary { undrawn, ..told })
+}
+
+fn summary_csv(plan: &Plan, told: &SweepSummary) -> Vec<u8> {
+    let axes = plan.axes.iter().map(|axis| axis.path.clone());
+    let header = std::iter::once("point".to_owned()).chain(axes).chain(column_names(OF_SUMMARY));
+    let of_point = plan.points.iter().zip(&told.points).flat_map(|(point, answers)| {
+        plan.columns.iter().zip(answers).map(move |(metric, answer)| {
+            let stem = std::iter::once(point.id.clone()).chain(point.values.clone());
+            stem.chain(summary::row(metric, answer)).collect::<Vec<String>>()
+        })
+    });
+    table::csv(std::iter::once(header.collect()).chain(of_point))
+}

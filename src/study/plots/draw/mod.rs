@@ -1,0 +1,168 @@
+//! Draws plots as SVG and PNG.
+//!
+//! The title states the finding and the caption its uncertainty. The command that redraws a plot is stored in the file, not
+//! drawn. A metric without a value leaves a gap.
+//!
+//! ```text
+//!   power  throughput  delay_and_errors  money  people                one file per plot
+//!   survey  effects  prim_boxes  sensitivity  tornado                 the same for sweeps, comparisons and analyses
+//!   power_and_throughput                                              several rule sets
+//!   recount                                                           a voting record
+//!   scenario_page  multi_scenario_page  panel  legend                 shared layout
+//!   lines  ribbon  small_multiples  interval_rows  trend  phases      kinds of panel
+//!   power_bars  stage_flow
+//!   chart  point_labels                                               charts of plotters
+//!   over_time  axis  labels  dashes  canvas  frame  style  png        how they are drawn
+//! ```
+
+mod axis;
+mod canvas;
+mod chart;
+mod dashes;
+mod delay_and_errors;
+mod delays;
+mod effects;
+mod error_rates;
+mod frame;
+mod group_styles;
+mod interval_rows;
+mod labels;
+mod legend;
+mod lines;
+mod money;
+mod multi_scenario_page;
+mod number;
+mod over_time;
+mod panel;
+mod people;
+mod phases;
+mod png;
+mod point_labels;
+mod power;
+mod power_and_throughput;
+mod power_bars;
+mod prim_boxes;
+mod recount;
+mod ribbon;
+mod routes;
+mod run_data;
+mod scatter;
+mod scenario_page;
+mod sensitivity;
+mod small_multiples;
+mod stage_flow;
+mod style;
+pub mod survey;
+#[cfg(test)]
+mod test_data;
+mod throughput;
+mod titles;
+mod tornado;
+mod trend;
+mod weight_and_power;
+
+pub use png::from_svg as png;
+
+pub use run_data::{RunValues, Story};
+
+use self::scenario_page::Page;
+use super::survey::Survey;
+use super::{Chart, Head, Picture, Plots};
+use crate::error::Error;
+use crate::folder::Folder;
+use rayon::ThreadPool;
+use rayon::prelude::*;
+
+/// Draws what somebody asked for as SVG.
+///
+/// # Errors
+/// When it cannot be drawn.
+pub fn draw(picture: &Picture) -> Result<String, Error> {
+    let head = || Head {
+        name: picture.title.clone(),
+        question: picture.question.clone(),
+        basis: picture.note.clone(),
+        command: picture.command.to_owned(),
+    };
+    match &picture.drawn {
+        Chart::Power(sets) => scenario_page::draw(&head(), power::side_by_side(sets)),
+        Chart::PowerAndThroughput(sets) => scenario_page::draw(&head(), power_and_throughput::page(sets)),
+        Chart::Seats(dots) => weight_and_power::draw(picture, dots),
+        Chart::Effects(effects) => effects::draw(picture, effects),
+        Chart::Boxes(boxes) => prim_boxes::draw(picture, boxes),
+        Chart::Influences(outcomes) => sensitivity::draw(picture, outcomes),
+        Chart::Planes(planes) => scatter::draw(picture, planes),
+        Chart::Recount(chart) => recount::draw(picture, chart),
+        Chart::Routes(charts) => routes::draw(picture, charts),
+        Chart::Tornadoes(outcomes) => tornado::draw(picture, outcomes),
+    }
+}
+
+type PageBuilder = for<'s> fn(&'s Story) -> Page<'s>;
+
+/// Every picture of a story, by its file stem.
+const RUN_PLOTS: [(&str, PageBuilder); 5] = [
+    ("delay_and_errors", delay_and_errors::page),
+    ("money", money::page),
+    ("people", people::page),
+    ("power", power::page),
+    ("throughput", throughput::page),
+];
+
+/// Draws every picture into `plots/`; `threads` share the work.
+///
+/// # Errors
+/// When a picture cannot be drawn or the disk refuses.
+pub fn write_all(folder: &Folder, story: &Story, threads: &ThreadPool, plots: Plots) -> Result<(), Error> {
+    let draw = |(_, of): &(&str, PageBuilder)| render_plots(plots, || scenario_page::draw(&story.head(), of(story)).map(Some));
+    let all: Vec<Result<Files, Error>> = threads.install(|| RUN_PLOTS.par_iter().map(draw).collect());
+    // One that fails keeps no other back.
+    RUN_PLOTS.iter().zip(all).map(|((name, _), files)| write_files(folder, name, files?)).fold(Ok(()), Result::and)
+}
+
+/// Draws what the levers of a sweep do, where that fits on paper.
+///
+/// # Errors
+/// When the picture cannot be drawn or the disk refuses.
+pub fn write_levers(folder: &Folder, survey: &Survey, plots: Plots) -> Result<(), Error> {
+    write_files(folder, "levers", render_plots(plots, || survey::levers(survey))?)
+}
+
+/// The extension and content of each file of a plot; `None` for one that is not wanted.
+type Files = [(&'static str, Option<Vec<u8>>); 2];
+
+fn render_plots(plots: Plots, draw: impl FnOnce() -> Result<Option<String>, Error>) -> Result<Files, Error> {
+    let svg = if plots == Plots::None { None } else { draw()? };
+    let png = svg.as_deref().filter(|_| plots == Plots::All).map(png::from_svg).transpose()?;
+    Ok([("png", png), ("svg", svg.map(String::into_bytes))])
+}
+
+/// Writes the files of a plot, and removes those that are not wanted: they would show the results from before the folder was extended.
+fn write_files(folder: &Folder, name: &str, files: Files) -> Result<(), Error> {
+    files.into_iter().try_for_each(|(extension, content)| {
+        let name = format!("plots/{name}.{extension}");
+        content.map_or_else(|| folder.remove(&name), |content| folder.write(&name, &content))
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::folder::Counts;
+
+    #[test]
+    fn pictures_are_drawn_of_few_and_many_groups_and_of_no_one_and_many_runs() {
+        for (groups, runs, money) in [(1, 40, true), (7, 40, true), (12, 40, true), (40, 1, false), (5, 0, false)] {
+            let (scenario, counts) = (test_data::with_groups(groups), Counts { ok: runs, ..Counts::default() });
+            let (kept, findings, spreads) = test_data::found(&scenario, runs, money);
+            let story = Story::new(&scenario, "folkmoot run x.toml --seed 7", (counts, &kept), (&findings, &spreads));
+            for (name, of) in RUN_PLOTS {
+                let svg = scenario_page::draw(&story.head(), of(&story)).unwrap_or_else(|error| panic!("{name}: {error}"));
+                assert!(svg.contains("invented: ") && svg.contains("--seed 7") && !svg.contains("NaN"), "{name}");
+                assert!(canvas::fits_page(&svg), "{name} of {groups} groups");
+                let dots = png::from_svg(&svg).unwrap_or_else(|error| panic!("{name}: {error}"));
+                assert!(dots.starts_with(b"\x89PNG"));
+            }
+        }
+    }
+}

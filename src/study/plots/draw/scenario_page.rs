@@ -1,0 +1,98 @@
+//! Page layout for a scenario's plots: heading, rows of panels, then caption.
+//!
+//! ```text
+//!   finding
+//!   scenario: subject; question
+//!   signs
+//!   +-- row ----------------------------------------+
+//!   +-----------------------------------------------+
+//!   +-- row -----------------+  +-------------------+
+//!   +------------------------+  +-------------------+
+//!   caption: runs, seed, notes
+//! ```
+
+use super::canvas::{Canvas, height_of, render_svg, svg_description, wrap_text};
+use super::frame::Frame;
+use super::legend::{self, LegendEntry};
+use super::panel;
+use super::style::{HEAD, MARGIN, MAX_HEIGHT, NOTE, QUESTION, WIDTH};
+use crate::error::Error;
+use crate::plots::Head;
+
+/// Space between two rows.
+const ROW_GAP: f64 = 20.0;
+/// Space that the signs take.
+const LEGEND_HEIGHT: f64 = 26.0;
+
+/// The least part of its height that a panel keeps on a full page.
+const MIN_PANEL_SCALE: f64 = 0.62;
+/// The most lines of the title and of the question.
+const MAX_HEADING_LINES: usize = 3;
+
+/// A picture: what it says of itself, and what stands on it.
+pub struct Page<'s> {
+    /// What is seen, as a title; `None` where it is left to the reader.
+    pub finding: Option<String>,
+    /// What it shows, in a few words that go on from the scenario's name; empty where the title says it.
+    pub subject: &'static str,
+    /// What its signs mean; none for a picture that explains them in its panels.
+    pub signs: Vec<LegendEntry>,
+    /// What its numbers rest on, in sentences.
+    pub notes: String,
+    /// Height of each row of panels, points; see [`super::panel`].
+    pub rows: Vec<f64>,
+    /// Fills the rows.
+    pub draw: Box<dyn FnOnce(&mut Canvas, &[Frame]) + 's>,
+}
+
+/// Draws a picture as SVG. Panels shrink, within limits, until it fits on a page.
+///
+/// # Errors
+/// When it cannot be drawn.
+pub fn draw(head: &Head, page: Page) -> Result<String, Error> {
+    let Page { finding, subject, signs, notes, rows: heights, draw } = page;
+    let width = WIDTH - 2.0 * MARGIN;
+    let about = format!("{}: {subject}", head.name);
+    let (title, question) = match finding {
+        Some(finding) if subject.is_empty() => (finding, head.question.clone()),
+        Some(finding) => (finding, format!("{about}. {}", head.question)),
+        None => (about, head.question.clone()),
+    };
+    let name = truncated(wrap_text(&title, width - HEAD.size, HEAD));
+    let question = truncated(wrap_text(&question, width, QUESTION));
+    let caption = wrap_text(&format!("{} {notes}", head.basis), width, NOTE);
+    let under_name = MARGIN - 8.0 + height_of(&name, HEAD) + 2.0;
+    let key_top = under_name + height_of(&question, QUESTION) + 12.0;
+    let mut top = key_top + if signs.is_empty() { 0.0 } else { LEGEND_HEIGHT } + 10.0;
+    let mut rows = Vec::new();
+    let below = 16.0 - ROW_GAP + height_of(&caption, NOTE) + MARGIN - 6.0;
+    for height in shrunk(&heights, MAX_HEIGHT - 1.0 - top - below - ROW_GAP * heights.len() as f64) {
+        rows.push(Frame { left: MARGIN, top, right: WIDTH - MARGIN, bottom: top + height });
+        top += height + ROW_GAP;
+    }
+    let foot = top - ROW_GAP + 16.0;
+    let size = (WIDTH, (top + below).ceil());
+    render_svg(size, &title, &svg_description(&caption, &head.command), |canvas| {
+        canvas.lines(&name, MARGIN - 8.0, HEAD);
+        canvas.lines(&question, under_name, QUESTION);
+        legend::draw_left_aligned(canvas, (MARGIN, key_top), &signs);
+        draw(canvas, &rows);
+        canvas.lines(&caption, foot, NOTE);
+    })
+}
+
+/// Scales rows down towards a total height. Headings and axes keep their size.
+fn shrunk(heights: &[f64], total: f64) -> Vec<f64> {
+    let flexible = |height: &f64| (height - panel::row(0.0)).max(0.0);
+    let excess = (heights.iter().sum::<f64>() - total).max(0.0);
+    let cut = (excess / heights.iter().map(flexible).sum::<f64>().max(1.0)).min(1.0 - MIN_PANEL_SCALE);
+    heights.iter().map(|height| height - cut * flexible(height)).collect()
+}
+
+fn truncated(mut lines: Vec<String>) -> Vec<String> {
+    if lines.len() > MAX_HEADING_LINES {
+        lines.truncate(MAX_HEADING_LINES);
+        lines[MAX_HEADING_LINES - 1].push('\u{2026}');
+    }
+    lines
+}

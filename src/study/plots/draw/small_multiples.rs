@@ -1,0 +1,100 @@
+//! Small multiples: one ribbon panel per item, all on the same scales.
+
+use super::axis::{self, draw_y_axis};
+use super::canvas::{Anchor, Canvas};
+use super::frame::Frame;
+use super::labels::shortened;
+use super::over_time::{TimeAxes, empty_reason, last_day};
+use super::panel::{self, Y_MARGIN};
+use super::phases::{self, Mark};
+use super::ribbon;
+use super::style::{GREY, NAME, NOTE, SMALL, THIN};
+use crate::folder::Date;
+
+/// Most things that are drawn.
+pub const MAX_PANELS: usize = 12;
+
+/// Most of them beside each other.
+const MAX_COLUMNS: usize = 4;
+
+/// Height of one, of its name above it, and of the space below it.
+const PLOT_HEIGHT: f64 = 84.0;
+const TITLE_HEIGHT: f64 = 18.0;
+const ROW_GAP: f64 = 16.0;
+const COLUMN_GAP: f64 = 16.0;
+
+/// One of the things: its name and its values.
+pub struct Multiple<'d> {
+    /// Its name.
+    pub label: String,
+    /// Its values.
+    pub dates: &'d [Date],
+    /// The changes that are marked in it.
+    pub marks: Vec<Mark>,
+}
+
+/// Height that `n` of them take, points.
+pub fn height(n: usize) -> f64 {
+    let n = n.clamp(1, MAX_PANELS);
+    n.div_ceil(columns(n, MAX_COLUMNS)) as f64 * (TITLE_HEIGHT + PLOT_HEIGHT + ROW_GAP) - ROW_GAP
+}
+
+/// Columns for `n` things: as many as they are up to `most`, else this or one less, whichever leaves fewer places empty.
+pub fn columns(n: usize, most: usize) -> usize {
+    let empty = |columns: &usize| n.div_ceil(*columns) * columns - n;
+    if n <= most { n.max(1) } else { [most, most - 1].into_iter().min_by_key(empty).unwrap_or(most) }
+}
+
+/// Draws them row by row.
+pub fn draw(canvas: &mut Canvas, room: Frame, all: &[Multiple], why: &str) {
+    let shown = &all[..all.len().min(MAX_PANELS)];
+    let dates = shown.iter().map(|one| one.dates);
+    let Some(last) = last_day(dates.clone()) else { return panel::draw_placeholder(canvas, room, empty_reason(dates, why)) };
+    let up = ribbon::scale(shown.iter().flat_map(|one| one.dates), None, 3);
+    let columns = columns(shown.len(), MAX_COLUMNS);
+    let wide = (room.right - room.left - Y_MARGIN + COLUMN_GAP) / columns as f64 - COLUMN_GAP;
+    let labels: Vec<&str> = shown.iter().map(|one| one.label.as_str()).collect();
+    let pitch = (room.bottom - room.top + ROW_GAP) / shown.len().div_ceil(columns) as f64;
+    let tall = pitch - TITLE_HEIGHT - ROW_GAP;
+    // All panels keep the same scale, also those without marks.
+    let strip = shown.iter().map(|one| phases::height(&one.marks)).fold(0.0, f64::max);
+    for (idx, (one, label)) in shown.iter().zip(shortened(&labels, wide, NAME)).enumerate() {
+        let left = room.left + Y_MARGIN + (idx % columns) as f64 * (wide + COLUMN_GAP);
+        let top = room.top + (idx / columns) as f64 * pitch + TITLE_HEIGHT;
+        let frame = Frame { left, top: top + strip, right: left + wide, bottom: top + tall };
+        canvas.text(&label, (left, top - TITLE_HEIGHT), Anchor::Left, NAME);
+        let ground = TimeAxes::new(frame, last, up);
+        let has_below = idx + columns < shown.len();
+        draw_axes(canvas, &ground, idx % columns == 0, !has_below);
+        if one.dates.iter().all(|date| date.mean.is_none()) {
+            canvas.text("no value", (left + wide / 2.0, top + tall / 2.0 - SMALL), Anchor::Middle, NOTE);
+        }
+        phases::draw(canvas, &ground, &one.marks);
+        ribbon::draw_bands(canvas, &ground, one.dates);
+    }
+}
+
+/// Axes with numbers only at the left and at the lower end of the whole.
+fn draw_axes(canvas: &mut Canvas, ground: &TimeAxes, left: bool, lowest: bool) {
+    let frame = ground.frame;
+    if left {
+        draw_y_axis(canvas, frame, &ground.up, "");
+    } else {
+        axis::draw_y_grid(canvas, frame, &ground.up);
+    }
+    if lowest {
+        ground.along(canvas, "");
+    } else {
+        canvas.line(&[(frame.left, frame.bottom), (frame.right, frame.bottom)], THIN, GREY);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::columns;
+
+    #[test]
+    fn few_places_stay_empty() {
+        assert_eq!((1..=12).map(|n| columns(n, 4)).collect::<Vec<usize>>(), [1, 2, 3, 4, 3, 3, 4, 4, 3, 4, 4, 4]);
+    }
+}

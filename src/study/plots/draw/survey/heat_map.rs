@@ -1,0 +1,157 @@
+//! A heat map over two levers for each metric: a cell per pair of values, darker for more, showing the number and its interval.
+//! Narrow maps go two to a row.
+//!
+//! The numbers and frames carry the meaning; colour only guides the eye.
+
+use super::{Page, better_direction_text, notation_and_suffix, panel_heading, title};
+use crate::plots::draw::canvas::{Anchor, Canvas, width_of};
+use crate::plots::draw::frame::Frame;
+use crate::plots::draw::labels::shortened;
+use crate::plots::draw::number::{Notation, with_places};
+use crate::plots::draw::panel;
+use crate::plots::draw::style::{BLUE, Font, GREY, NOTE, RED, SMALL, STRONG, THICK, WHITE, WORD};
+use crate::plots::survey::{Response, Survey};
+use folkmoot_base::stats::{Sight, Summary};
+
+const CAPTION: &str =
+    "Red frames: the best setting and those not significantly worse. Darker is more; small differences stay pale.";
+
+/// Height of a cell with its interval, and of one in a map of many rows.
+const TALL_CELL_HEIGHT: f64 = 42.0;
+const SHORT_CELL_HEIGHT: f64 = 22.0;
+/// Rows from which on cells are low.
+const MIN_ROWS_FOR_SHORT_CELLS: usize = 9;
+/// Distance between two cells.
+const CELL_GAP: f64 = 2.0;
+/// Cover of the darkest cell; black text stays readable on it.
+const MAX_OPACITY: f64 = 0.62;
+
+/// Its page; `None` without two levers, or where most pairs of values have no point.
+pub fn page(survey: &Survey) -> Option<Page<'_>> {
+    let metrics = survey.plotted_metrics();
+    if survey.levers.len() != 2 || metrics.is_empty() {
+        return None;
+    }
+    let (down, along) = (lever_values(survey, 0), lever_values(survey, 1));
+    // Samples share no values: a map of them would be empty but for its diagonal.
+    if down.len() * along.len() > 2 * survey.settings.len().max(2) || along.len() > MAX_COLUMNS || down.len() > MAX_ROWS {
+        return None;
+    }
+    let beside = if along.len() <= MAX_COLUMNS_SIDE_BY_SIDE { 2 } else { 1 };
+    let tall = if down.len() < MIN_ROWS_FOR_SHORT_CELLS { TALL_CELL_HEIGHT } else { SHORT_CELL_HEIGHT };
+    let height = panel::row(tall * down.len().max(2) as f64) + if beside == 2 { 14.0 } else { 0.0 };
+    let rest = (format!("{} {CAPTION}", survey.means_caption()), vec![height; metrics.len().div_ceil(beside)]);
+    Some(Page::with_title(&title::title(survey), Vec::new(), rest, move |canvas, rows| {
+        for (pair, row) in metrics.chunks(beside).zip(rows) {
+            for (seen, half) in pair.iter().zip(panel::parts(*row, beside)) {
+                draw_heat_map(canvas, half, survey, (seen, &down, &along));
+            }
+        }
+    }))
+}
+
+/// Columns up to which a map takes half of the width.
+const MAX_COLUMNS_SIDE_BY_SIDE: usize = 3;
+
+/// Columns from which on cells are too narrow for a number.
+const MAX_COLUMNS: usize = 14;
+/// The most rows that fit on a page.
+const MAX_ROWS: usize = 36;
+
+fn draw_heat_map(canvas: &mut Canvas, room: Frame, survey: &Survey, (seen, down, along): (&Response, &[&str], &[&str])) {
+    let told = match (seen.measure.better.more().is_some(), seen.n_best()) {
+        (true, n) if n == survey.settings.len() => "; no significant differences",
+        (true, 1) => "; one cell is the best",
+        _ => "",
+    };
+    let room = panel::add_heading(canvas, room, &panel_heading(seen), &format!("{}{told}", better_direction_text(seen)));
+    let sight = |place: usize| {
+        let (row, column) = (place / along.len(), place % along.len());
+        let at = survey.settings.iter().position(|cells| cells[0] == down[row] && cells[1] == along[column]);
+        at.map(|setting| (row, column, seen.sights[setting]))
+    };
+    let sights: Vec<(usize, usize, Sight)> = (0..down.len() * along.len()).filter_map(sight).collect();
+    let summaries: Vec<Summary> = sights.iter().filter_map(|(_, _, sight)| sight.summary).collect();
+    if summaries.is_empty() {
+        return panel::draw_placeholder(canvas, room, "no run has a value");
+    }
+    let good = |sight: &Sight| sight.best || sight.rivals;
+    // Where nothing can be told from the best, no cell stands out.
+    let tells = sights.iter().any(|(_, _, sight)| !good(sight));
+    let (low, far) = if tells { colour_range(&summaries) } else { (0.0, f64::INFINITY) };
+    let shade = |mean: f64| if far > 0.0 { (mean - low) / far } else { 0.0 };
+    let words = down.iter().map(|word| width_of(word, NOTE)).fold(0.0, f64::max);
+    let frame = Frame { left: room.left + words.min(110.0) + 8.0, ..room };
+    let (wide, tall) = ((frame.right - frame.left) / along.len() as f64, (frame.bottom - frame.top) / down.len() as f64);
+    for (row, column, sight) in &sights {
+        let (left, top) = (frame.left + *column as f64 * wide, frame.top + *row as f64 * tall);
+        let place = Frame { left, top, right: left + wide - CELL_GAP, bottom: top + tall - CELL_GAP };
+        draw_cell(canvas, place, (sight, tells && good(sight)), notation_and_suffix(seen.measure.unit).0, shade);
+    }
+    for (row, word) in shortened(down, 110.0, NOTE).iter().enumerate() {
+        let middle = frame.top + (row as f64 + 0.5) * tall - SMALL * 0.6;
+        canvas.text(word, (frame.left - 6.0, middle), Anchor::Right, NOTE);
+    }
+    for (column, word) in shortened(along, wide - 4.0, NOTE).iter().enumerate() {
+        canvas.text(word, (frame.left + (column as f64 + 0.5) * wide, frame.bottom + 4.0), Anchor::Middle, NOTE);
+    }
+    let names = [0, 1].map(|lever| survey.levers[lever].name.as_str());
+    let [down, along] = names.map(|name| width_of(name, WORD));
+    // In one line where there is room.
+    let below = if down + along + 90.0 > room.right - room.left { 34.0 } else { 20.0 };
+    canvas.text(&format!("down: {}", names[0]), (room.left, frame.bottom + 20.0), Anchor::Left, WORD);
+    canvas.text(&format!("along: {}", names[1]), (room.right, frame.bottom + below), Anchor::Right, WORD);
+}
+
+/// The lowest mean, and how far from it the darkest cell is: as far as the highest; where they lie closer than a typical interval is
+/// long, as far as that, so that what the runs cannot tell stays pale and does not catch the eye.
+fn colour_range(summaries: &[Summary]) -> (f64, f64) {
+    let means = summaries.iter().map(|summary| summary.mean);
+    let low = means.clone().fold(f64::INFINITY, f64::min);
+    let high = means.fold(f64::NEG_INFINITY, f64::max);
+    let mut lengths: Vec<f64> =
+        summaries.iter().filter_map(|summary| summary.interval).map(|interval| 2.0 * interval.half_width()).collect();
+    lengths.sort_by(f64::total_cmp);
+    let typical = lengths.get(lengths.len() / 2).copied().unwrap_or(0.0);
+    (low, (high - low).max(typical))
+}
+
+fn draw_cell(canvas: &mut Canvas, frame: Frame, (sight, framed): (&Sight, bool), measure: Notation, shade: impl Fn(f64) -> f64) {
+    let (corner, opposite) = ((frame.left, frame.top), (frame.right, frame.bottom));
+    let Some(summary) = sight.summary else {
+        return canvas.fill_box(corner, opposite, GREY.faded(0.08));
+    };
+    canvas.fill_box(corner, opposite, WHITE);
+    canvas.fill_box(corner, opposite, BLUE.faded(0.06 + (MAX_OPACITY - 0.06) * shade(summary.mean)));
+    let number = |value: f64| with_places(measure.factor * value, measure.places);
+    let middle = (frame.left + frame.right) / 2.0;
+    let fits = |text: &str, look: Font| width_of(text, look) < frame.right - frame.left - 4.0;
+    let interval = summary.interval.map(|interval| format!("{} to {}", number(interval.low), number(interval.high)));
+    let interval = interval.filter(|text| frame.bottom - frame.top > 28.0 && fits(text, WORD));
+    let lines = if interval.is_some() { 12.5 } else { 6.0 };
+    let top = (frame.top + frame.bottom) / 2.0 - lines;
+    let value = number(summary.mean);
+    if fits(&value, STRONG) {
+        canvas.text(&value, (middle, top), Anchor::Middle, STRONG);
+    }
+    if let Some(interval) = interval {
+        canvas.text(&interval, (middle, top + 14.0), Anchor::Middle, WORD);
+    }
+    if framed {
+        canvas.outline((frame.left + 1.0, frame.top + 1.0), (frame.right - 1.0, frame.bottom - 1.0), THICK, RED);
+    }
+}
+
+/// The distinct values of a lever: numbers by size, words as they come.
+fn lever_values(survey: &Survey, lever: usize) -> Vec<&str> {
+    let mut values: Vec<(&str, f64)> = Vec::new();
+    for (setting, cells) in survey.settings.iter().enumerate() {
+        let cell = cells[lever].as_str();
+        if values.iter().all(|(known, _)| *known != cell) {
+            let number = survey.levers[lever].numbers.as_ref().map_or(values.len() as f64, |numbers| numbers[setting]);
+            values.push((cell, number));
+        }
+    }
+    values.sort_by(|a, b| a.1.total_cmp(&b.1));
+    values.into_iter().map(|(cell, _)| cell).collect()
+}

@@ -1,0 +1,54 @@
+//! Plots a row per setting: mean, interval, and bands containing most runs.
+
+use super::{Page, better_direction_text, legend, notation_and_suffix, panel_heading, title};
+use crate::plots::draw::interval_rows::{self, Span, ValueAxis};
+use crate::plots::draw::legend::LegendSymbol;
+use crate::plots::draw::panel;
+use crate::plots::draw::style::{BLUE, GREY, PALE, RED};
+use crate::plots::survey::{Response, SAMPLED, Survey};
+
+/// Its page; `None` with more settings than can be told one by one.
+pub fn page(survey: &Survey) -> Option<Page<'_>> {
+    let (n, metrics) = (survey.settings.len(), survey.plotted_metrics());
+    if n > SAMPLED || n == 0 || metrics.is_empty() {
+        return None;
+    }
+    let heights = metrics.iter().map(|_| panel::row(interval_rows::height(n.min(interval_rows::MAX_ROWS)))).collect();
+    let order = match (survey.levers.len(), n > interval_rows::MAX_ROWS) {
+        (0 | 1, _) => "",
+        (_, false) => " The best first.",
+        (_, true) => " The twelve best, the best first.",
+    };
+    let grey = " Grey dots are significantly worse than the best.";
+    let grey = if n > 1 { grey } else { "" };
+    let notes = format!("{}{order}{grey}", survey.means_caption());
+    let signs = legend(survey, [LegendSymbol::Interval, LegendSymbol::Half, LegendSymbol::Most]);
+    Some(Page::with_title(&title::title(survey), signs, (notes, heights), move |canvas, rows| {
+        for (seen, row) in metrics.iter().zip(rows) {
+            let room = panel::add_heading(canvas, *row, &panel_heading(seen), &seen.measure.definition);
+            let (measure, unit) = notation_and_suffix(seen.measure.unit);
+            let across = ValueAxis { measure, unit, what: better_direction_text(seen), why: "no run has a value" };
+            interval_rows::draw(canvas, room, &ranked_interval_rows(survey, seen), &across);
+        }
+    }))
+}
+
+/// The settings in the order of one lever, else the best first.
+fn ranked_interval_rows(survey: &Survey, seen: &Response) -> Vec<Span> {
+    let n = survey.settings.len();
+    let mut order: Vec<usize> = (0..n).collect();
+    if let (true, Some(more)) = (survey.levers.len() > 1, seen.measure.better.more()) {
+        let score = |setting: &usize| {
+            seen.sights[*setting].summary.map_or(f64::NEG_INFINITY, |summary| if more { summary.mean } else { -summary.mean })
+        };
+        order.sort_by(|a, b| score(b).total_cmp(&score(a)).then(a.cmp(b)));
+    }
+    order.truncate(interval_rows::MAX_ROWS);
+    let directed = seen.measure.better.more().is_some() && n > 1;
+    let span = |setting: usize| {
+        let sight = seen.sights[setting];
+        let told_apart = directed && !sight.best && !sight.rivals;
+        Span { label: survey.label(setting), summary: sight.summary, inks: if told_apart { [GREY, PALE] } else { [RED, BLUE] } }
+    };
+    order.into_iter().map(span).collect()
+}

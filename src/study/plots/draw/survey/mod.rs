@@ -1,0 +1,133 @@
+//! Plots of lever effects: one page per kind, chosen to fit the design.
+//!
+//! ```text
+//!   map        a cell per pair of values         intervals  a row per setting
+//!   ribbon     along one lever of numbers        multiples  small ribbons side by side
+//!   front      two metrics against each other    ecdf       how runs spread, setting by setting
+//!   time       over reporting dates
+//! ```
+
+mod ecdf;
+mod heat_map;
+mod intervals;
+mod pareto_front;
+mod time_series;
+mod title;
+mod trends;
+
+use super::canvas::{Canvas, first_fitting};
+use super::frame::Frame;
+use super::legend::{LegendEntry, LegendSymbol};
+use super::number::Notation;
+use super::scenario_page::{self, Page};
+use crate::error::Error;
+use crate::folder::Kind;
+use crate::plots::survey::{Response, Survey};
+use folkmoot_base::text::capital;
+use folkmoot_model::metrics::{Better, Unit};
+
+/// Metrics that are drawn: the first of those asked for.
+pub const MAX_METRICS: usize = 6;
+
+/// Draws one kind as SVG, with as many of the metrics as fit on a page; `None` where it does not fit the design.
+///
+/// # Errors
+/// When it cannot be drawn.
+pub fn draw(survey: &Survey, kind: Kind) -> Result<Option<String>, Error> {
+    let mut shorter = survey.clone();
+    let version = |drawn: usize| {
+        shorter.drawn = drawn;
+        let mut page = page(&shorter, kind)?;
+        let left_out: Vec<&str> = survey.metrics[drawn..survey.drawn].iter().map(|seen| seen.measure.id.as_str()).collect();
+        if kind != Kind::Front && !left_out.is_empty() {
+            let ids = if left_out.len() > MAX_METRICS { format!("{} more metrics", left_out.len()) } else { left_out.join(", ") };
+            page.notes += &format!(" No room for {ids}: see folkmoot plot --metric.");
+        }
+        Some(scenario_page::draw(&survey.head, page))
+    };
+    first_fitting((survey.drawn.min(1)..=survey.drawn.min(MAX_METRICS)).rev().map_while(version))
+}
+
+fn page(survey: &Survey, kind: Kind) -> Option<Page<'_>> {
+    match kind {
+        Kind::Map => heat_map::page(survey),
+        Kind::Ribbon => trends::ribbon(survey),
+        Kind::Multiples => trends::small_panels(survey),
+        Kind::Intervals => intervals::page(survey),
+        Kind::Front if !survey.rule_sets.is_empty() => Some(super::power_and_throughput::page(&survey.rule_sets)),
+        Kind::Front => pareto_front::page(survey),
+        Kind::Ecdf => ecdf::page(survey),
+        Kind::Time => time_series::page(survey),
+    }
+}
+
+/// Draws the picture that every sweep leaves; `None` where the settings are a sample, or there is only one.
+///
+/// # Errors
+/// When it cannot be drawn.
+pub fn levers(survey: &Survey) -> Result<Option<String>, Error> {
+    let kinds = survey.kinds_of_means().into_iter().filter(|kind| *kind != Kind::Multiples && survey.settings.len() > 1);
+    kinds.filter_map(|kind| draw(survey, kind).transpose()).next().transpose()
+}
+
+impl Survey {
+    /// The metrics that are drawn.
+    fn plotted_metrics(&self) -> &[Response] {
+        &self.metrics[..self.drawn.min(MAX_METRICS)]
+    }
+
+    /// What a mean and its interval are over.
+    fn means_caption(&self) -> String {
+        format!("Means over {}, with 95 % intervals of the mean.", self.over.word())
+    }
+}
+
+impl<'s> Page<'s> {
+    /// A page with its finding as title and rows of these heights, which `draw` fills.
+    fn with_title(
+        finding: &str,
+        signs: Vec<LegendEntry>,
+        (notes, rows): (String, Vec<f64>),
+        draw: impl FnOnce(&mut Canvas, &[Frame]) + 's,
+    ) -> Page<'s> {
+        Page { finding: Some(capital(finding)), subject: "", signs, notes, rows, draw: Box::new(draw) }
+    }
+}
+
+/// The heading of a metric's panel, with the unit where its name does not say it.
+fn panel_heading(seen: &Response) -> String {
+    let (_, unit) = notation_and_suffix(seen.measure.unit);
+    match unit.trim() {
+        unit @ ("%" | "days" | "hours") => capital(&format!("{}, {unit}", seen.measure.shown())),
+        _ => capital(&seen.measure.shown()),
+    }
+}
+
+/// Signs of what is over that which counts as one.
+fn legend(survey: &Survey, of: [LegendSymbol; 3]) -> Vec<LegendEntry> {
+    of.map(|what| LegendEntry { over: survey.over, ..LegendEntry::new(what) }).to_vec()
+}
+
+fn better_direction_text(seen: &Response) -> &'static str {
+    match seen.measure.better {
+        Better::Up => "more is better",
+        Better::Down => "less is better",
+        Better::Neither => "neither more nor less is better",
+    }
+}
+
+/// How a value is written, and what stands at the numbers of an axis.
+fn notation_and_suffix(unit: Option<Unit>) -> (Notation, &'static str) {
+    match unit {
+        Some(Unit::Share | Unit::YesNo) => (Notation::PERCENT, " %"),
+        Some(Unit::Days) => (Notation::DAYS, " days"),
+        Some(Unit::Hours) => (Notation { suffix: " hours", ..Notation::DAYS }, " hours"),
+        Some(Unit::Money) => (Notation { places: 0, ..Notation::COUNT }, ""),
+        Some(Unit::Count | Unit::PerMonth | Unit::MeritPerMonth | Unit::Score | Unit::Distance) | None => (Notation::COUNT, ""),
+    }
+}
+
+/// What stands behind the numbers of an axis: a unit only where it is short.
+fn axis_unit_suffix(unit: Option<Unit>) -> &'static str {
+    if matches!(unit, Some(Unit::Share | Unit::YesNo)) { " %" } else { "" }
+}

@@ -1,0 +1,59 @@
+//! Plots metrics over time, with a small ribbon per setting.
+
+use super::{Page, better_direction_text, legend, notation_and_suffix, panel_heading, title};
+use crate::folder::Date;
+use crate::plots::draw::legend::LegendSymbol;
+use crate::plots::draw::panel;
+use crate::plots::draw::phases::{self, Mark};
+use crate::plots::draw::small_multiples::{self, Multiple};
+use crate::plots::survey::{Response, Survey};
+
+/// Its page; `None` without a series, or with more settings than can be told apart.
+pub fn page(survey: &Survey) -> Option<Page<'_>> {
+    let has_course = |seen: &&Response| seen.courses.iter().flatten().any(|date| date.mean.is_some());
+    let metrics: Vec<&Response> = survey.plotted_metrics().iter().filter(has_course).collect();
+    let n = survey.settings.len();
+    if metrics.is_empty() || n > small_multiples::MAX_PANELS {
+        return None;
+    }
+    let signs = legend(survey, [LegendSymbol::Mean, LegendSymbol::Half, LegendSymbol::Most]);
+    let notes = "A panel per setting, of all that happened up to each day; where a metric looks back a month or a quarter, of that. Days \
+                 on which fewer than one run in ten has a value are left out.";
+    let (key, marks) = numbered_changes(survey);
+    let rows = vec![panel::row(small_multiples::height(n)); metrics.len()];
+    Some(Page::with_title(&title::title(survey), signs, (format!("{notes}{key}"), rows), move |canvas, rows| {
+        for (seen, row) in metrics.iter().zip(rows) {
+            let room = panel::add_heading(
+                canvas,
+                *row,
+                &panel_heading(seen),
+                &format!("{}; panels: {}", better_direction_text(seen), survey.names()),
+            );
+            let factor = notation_and_suffix(seen.measure.unit).0.factor;
+            let courses: Vec<Vec<Date>> =
+                seen.courses.iter().map(|dates| dates.iter().map(|date| date.times(factor)).collect()).collect();
+            let named = courses.iter().enumerate().map(|(setting, dates)| Multiple {
+                label: survey.label(setting),
+                dates,
+                marks: marks.get(setting).cloned().unwrap_or_default(),
+            });
+            small_multiples::draw(canvas, room, &named.collect::<Vec<Multiple>>(), "no run has a value");
+        }
+    }))
+}
+
+/// Numbers the changes alike in all settings. Returns the key for the caption, and the marks by setting.
+fn numbered_changes(survey: &Survey) -> (String, Vec<Vec<Mark>>) {
+    let (mut names, mut marks): (Vec<&str>, Vec<Vec<Mark>>) = Default::default();
+    for timeline in &survey.timelines {
+        let mut own = Vec::new();
+        for (milestone, day) in phases::marked(timeline) {
+            let at = names.iter().position(|name| *name == milestone.change).unwrap_or(names.len());
+            names.extend((at == names.len()).then_some(milestone.change.as_str()));
+            own.push((at + 1, day));
+        }
+        marks.push(own);
+    }
+    let entries: Vec<String> = names.iter().zip(1..).map(|(name, number)| format!("({number})\u{a0}{name}")).collect();
+    (if entries.is_empty() { String::new() } else { format!(" {} Changes: {}.", phases::EXPLANATION, entries.join("; ")) }, marks)
+}

@@ -1,0 +1,73 @@
+//! Renders plot data as SVG or PNG, or reports that this build has no support for plots.
+
+use super::data::Picture;
+use super::survey::Survey;
+use crate::error::Error;
+use crate::folder::Kind;
+
+/// A picture as SVG.
+#[derive(Clone, Debug)]
+pub struct Drawing(pub(super) String);
+
+impl Picture<'_> {
+    /// Draws it.
+    ///
+    /// # Errors
+    /// When it cannot be drawn, or pictures were left out of this build.
+    pub fn draw(&self) -> Result<Drawing, Error> {
+        #[cfg(feature = "plots")]
+        let drawn = super::draw::draw(self).map(Drawing);
+        #[cfg(not(feature = "plots"))]
+        let drawn = Err(plots_unsupported_error());
+        drawn
+    }
+}
+
+impl Survey {
+    /// Draws one kind of picture; `None` where it does not fit the design.
+    ///
+    /// # Errors
+    /// When it cannot be drawn, or pictures were left out of this build.
+    pub fn draw(&self, kind: Kind) -> Result<Option<Drawing>, Error> {
+        #[cfg(feature = "plots")]
+        let drawn = super::draw::survey::draw(self, kind).map(|svg| svg.map(Drawing));
+        #[cfg(not(feature = "plots"))]
+        let drawn = {
+            let _ = kind;
+            Err(plots_unsupported_error())
+        };
+        drawn
+    }
+}
+
+impl Drawing {
+    /// What it shows, in words.
+    pub fn title(&self) -> String {
+        let inside = self.0.split_once("<title>").and_then(|(_, rest)| rest.split_once("</title>"));
+        let text = inside.map_or("", |(title, _)| title);
+        text.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&")
+    }
+
+    /// As SVG.
+    pub fn svg(&self) -> Vec<u8> {
+        self.0.clone().into_bytes()
+    }
+
+    /// As PNG.
+    ///
+    /// # Errors
+    /// As [`Picture::draw`].
+    pub fn png(&self) -> Result<Vec<u8>, Error> {
+        #[cfg(feature = "plots")]
+        let dots = super::draw::png(&self.0);
+        #[cfg(not(feature = "plots"))]
+        let dots = Err(plots_unsupported_error());
+        dots
+    }
+}
+
+#[cfg(not(feature = "plots"))]
+fn plots_unsupported_error() -> Error {
+    let hint = "build it without `--no-default-features`, or leave out `--out`";
+    crate::error::refusal("this build of folkmoot".as_ref(), "no support for plots", "the feature `plots`", hint)
+}

@@ -1,0 +1,121 @@
+//! Edits the text of a scenario and keeps its comments and layout.
+//!
+//! ```text
+//!   text --> Tree --> the edit, as `--set` makes it --> differences --> the same text, changed only there
+//! ```
+//!
+//! So an edit means the same in a file as on the command line.
+
+mod preview;
+mod restructure;
+mod text_file;
+mod tree;
+
+pub use preview::Preview;
+pub use text_file::TextFile;
+pub use tree::{Difference, Tree, differences, join, quoted};
+
+use folkmoot_model::scenario::{Problem, Problems, edited};
+use folkmoot_study::command_line::Edit;
+
+/// Each step of a rewrite removes a difference; this limit only ends one that does not converge.
+const MAX_STEPS: usize = 10_000;
+
+/// Applies `--set` edits to the text of the file `name`. The result is TOML, but may not be a valid scenario.
+///
+/// # Errors
+/// When the text is not TOML, or a path leads nowhere.
+pub fn apply(name: &str, text: &str, edits: &[Edit]) -> Result<String, Problems> {
+    // The spans of the edits point behind the text, into their own words.
+    let source = edits.iter().fold(text.to_owned(), |source, (path, value)| format!("{source}\n--set {path}={value}"));
+    rewrite(name, text, Tree::of_table(&edited(name, text, edits)?.root, &source))
+}
+
+/// Changes a text until it has the content of `target`, less any reference to a part that `target` has removed.
+///
+/// # Errors
+/// When the text is not TOML.
+pub fn rewrite(name: &str, text: &str, mut target: Tree) -> Result<String, Problems> {
+    let (mut text, mut current) = (text.to_owned(), Tree::parse(name, text)?);
+    drop_dangling_references(&current, &mut target);
+    for _ in 0..MAX_STEPS {
+        let Some(difference) = differences(&current, &target).into_iter().next() else { return Ok(text) };
+        let Some(changed) = restructure::remove_difference(&text, &difference) else { break };
+        (current, text) = (Tree::parse(name, &changed)?, changed);
+    }
+    Err(Problem::of_file(name, "this edit cannot be written into the file").hint("make it in a text editor").into())
+}
+
+/// Removes the entries of `without` and `names` whose subject is gone, as loading a scenario with `--set` does.
+fn drop_dangling_references(before: &Tree, after: &mut Tree) {
+    let is_off = |path: &str| after.at(&format!("{path}.never")).is_some_and(|never| never.plain() == "true");
+    let is_gone = |path: &Tree| before.at(path.plain()).is_some() && after.at(path.plain()).is_none() || is_off(path.plain());
+    let without = after.at("without").map_or(&[][..], |paths| paths.elements().unwrap_or(std::slice::from_ref(paths)));
+    let kept: Vec<Tree> = without.iter().filter(|path| !is_gone(path)).cloned().collect();
+    if kept.len() < without.len() {
+        after.put("without", (!kept.is_empty()).then_some(Tree::List(kept)));
+    }
+    let remaining = part_names(after);
+    for name in part_names(before).into_iter().filter(|name| !remaining.contains(name)) {
+        after.put(&tree::join("names", &name), None);
+    }
+}
+
+/// Lists the names of the groups, bodies, cells, streams, kinds of decision, changes and stages.
+fn part_names(scenario: &Tree) -> Vec<String> {
+    let sections = ["people", "bodies", "cells", "proposals", "decisions", "changes"].map(|section| scenario.at(section));
+    let entries = sections.into_iter().flatten().flat_map(Tree::entries);
+    let names = entries.flat_map(|(name, part)| {
+        let stages = part.at("route").and_then(Tree::elements).unwrap_or_default();
+        stages.iter().filter_map(Tree::name).chain([name.as_str()])
+    });
+    names.map(str::to_owned).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const ROUTE: &str = "without = 'decisions.a.route.b'\n[names]\nb = 'B'\n\n# Banner\n\n# about b\n[[decisions.a.route]]\nname = 'b'\n\
+                         [decisions.a.route.vote]\nbody = 'x'\n\n[[decisions.a.route]]  # last\nconsent = { body = 'y' }\n";
+
+    const LIST: &str = "constituents = [ # all\n  'a', # A\n  # about b\n  'b', # B\n  'c', # C\n]\n";
+
+    #[test]
+    fn an_edit_changes_nothing_but_its_value() {
+        #[rustfmt::skip]
+        let cases = [
+            ("seed   = 7  # lucky\r\ntick = 1\n", "seed=1_000", "seed   = 1_000  # lucky\r\ntick = 1\n"),
+            ("seed = 0x10\n", "seed=0x10", "seed = 0x10\n"),
+            ("title = 'a'", "title=it's \"new\"", "title = \"\"\"it's \"new\"\"\"\""),
+            ("[exit] # why\r\ntakes = 'a'\r\n", "exit.lock_up=3 days", "[exit] # why\r\ntakes = 'a'\r\nlock_up = \"3 days\"\r\n"),
+            ("[exit]\nnotice = { length = 1 } # c\n", "exit.notice.retractable=true", "[exit]\nnotice = { length = 1, retractable = true } # c\n"),
+            ("[exit]\nnotice = { a = 1, b = 2 }\n", "exit.notice={b=2}", "[exit]\nnotice = { b = 2 }\n"),
+            ("exit.takes = 'a' # c\n", "exit.takes=b", "exit.takes = \"b\" # c\n"),
+            ("seed = 1\n", "audit={every='1 year'}", "seed = 1\n\n[audit]\nevery = '1 year'\n"),
+            ("seed = 1\n\n# End\n\n[exit]\ntakes = 'a'\n", "exit=none", "seed = 1\n\n# End\n"),
+            ("constituents = [\n  'a', # first\n  'b',\n]\n", "constituents.+='c'", "constituents = [\n  'a', # first\n  'b',\n  'c',\n]\n"),
+            (LIST, "constituents.0=none", "constituents = [ # all\n  # about b\n  'b', # B\n  'c', # C\n]\n"),
+            (LIST, "constituents=['c', 'a', 'd', 'b']", "constituents = [ # all\n  'c', # C\n  'a', # A\n  'd',\n  # about b\n  'b', # B\n]\n"),
+            ("exit = {\n  a = 1, # A\n}\n", "exit.b=2", "exit = {\n  a = 1, # A\n  b = 2,\n}\n"),
+            ("exit = { a.b = 1 }\n", "exit.a.c=2", "exit = { a.b = 1, a.c = 2 }\n"),
+            ("# licence\nwithout = 'exit' # why\nseed = 1\n[exit]\n", "exit=none", "# licence\nseed = 1\n"),
+            ("constituents = ['a', 'b']\n", "constituents.0=none", "constituents = ['b']\n"),
+            (ROUTE, "decisions.a.route.b=none", "[names]\n\n# Banner\n\n[[decisions.a.route]]  # last\nconsent = { body = 'y' }\n"),
+        ];
+        for (before, edit, after) in cases {
+            let (path, value) = edit.split_once('=').expect("an edit");
+            assert_eq!(apply("x", before, &[(path.to_owned(), value.to_owned())]).as_deref(), Ok(after), "{edit}");
+        }
+    }
+
+    #[test]
+    fn a_stage_moves_with_its_comments_and_its_tables() {
+        let mut target = Tree::parse("x", ROUTE).expect("TOML");
+        let reversed = target.at("decisions.a.route").and_then(Tree::elements).map(|all| all.iter().rev().cloned().collect());
+        target.put("decisions.a.route", reversed.map(Tree::List));
+        let expected = "without = 'decisions.a.route.b'\n[names]\nb = 'B'\n\n# Banner\n\n[[decisions.a.route]]  # last\n\
+                        consent = { body = 'y' }\n\n# about b\n[[decisions.a.route]]\nname = 'b'\n[decisions.a.route.vote]\nbody = 'x'\n";
+        assert_eq!(rewrite("x", ROUTE, target).as_deref(), Ok(expected));
+    }
+}

@@ -1,0 +1,210 @@
+//! The content of a TOML text without its layout, and the differences between two such contents.
+
+use folkmoot_model::scenario::{Document, Node, Problems, split_path};
+use toml::de::{DeTable, DeValue};
+
+/// A TOML value. Two are equal whatever their spelling and the order of their keys.
+#[derive(Clone, Debug)]
+pub enum Tree {
+    /// `plain` is the content of a string, or the digits of a number; `toml` is the author's spelling.
+    Leaf {
+        plain: String,
+        toml: String,
+    },
+    List(Vec<Tree>),
+    /// Entries in the order of the text.
+    Table(Vec<(String, Tree)>),
+}
+
+impl Tree {
+    /// Parses a scenario. A stage without a name gets that of its mechanism.
+    ///
+    /// # Errors
+    /// When the text is not TOML.
+    pub fn parse(name: &str, text: &str) -> Result<Tree, Problems> {
+        Ok(Tree::of_table(&Document::parse(name, text)?.root, text))
+    }
+
+    /// Converts a table whose spans point into `source`.
+    pub(super) fn of_table(table: &DeTable, source: &str) -> Tree {
+        let mut entries = Vec::from_iter(table);
+        entries.sort_by_key(|(key, _)| key.span().start);
+        Tree::Table(entries.into_iter().map(|(key, node)| (key.get_ref().to_string(), Tree::of_node(node, source))).collect())
+    }
+
+    fn of_node(node: &Node, source: &str) -> Tree {
+        match node.get_ref() {
+            DeValue::Table(table) => Tree::of_table(table, source),
+            DeValue::Array(elements) => Tree::List(elements.iter().map(|element| Tree::of_node(element, source)).collect()),
+            value => {
+                let (plain, is_string) = content(value);
+                let means_it = |text: &&str| DeValue::parse(text).is_ok_and(|read| content(read.get_ref()) == content(value));
+                let spelled = source.get(node.span()).filter(means_it).map(str::to_owned);
+                let toml = spelled.unwrap_or_else(|| if is_string { quoted(&plain) } else { plain.clone() });
+                Tree::Leaf { plain, toml }
+            }
+        }
+    }
+
+    /// Returns the content of a leaf; empty for a table or a list.
+    pub fn plain(&self) -> &str {
+        if let Tree::Leaf { plain, .. } = self { plain } else { "" }
+    }
+
+    /// Returns the entries of a table; none for anything else.
+    pub fn entries(&self) -> &[(String, Tree)] {
+        if let Tree::Table(entries) = self { entries } else { &[] }
+    }
+
+    pub fn elements(&self) -> Option<&[Tree]> {
+        if let Tree::List(elements) = self { Some(elements) } else { None }
+    }
+
+    /// Returns the name of a stage or a member.
+    pub fn name(&self) -> Option<&str> {
+        self.child("name").map(Tree::plain)
+    }
+
+    /// Returns the value of a key; in a list, the element with this name, or else this index.
+    pub fn child(&self, word: &str) -> Option<&Tree> {
+        let at = self.position(word)?;
+        self.elements().map_or_else(|| self.entries().get(at).map(|(_, value)| value), |elements| elements.get(at))
+    }
+
+    fn position(&self, word: &str) -> Option<usize> {
+        let Some(elements) = self.elements() else { return self.entries().iter().position(|(key, _)| key == word) };
+        let named = elements.iter().position(|element| element.name() == Some(word));
+        named.or_else(|| word.parse().ok().filter(|at| *at < elements.len()))
+    }
+
+    /// Returns the value at a dotted path.
+    pub fn at(&self, path: &str) -> Option<&Tree> {
+        split_path(path).try_fold(self, |tree, (_, word)| tree.child(word))
+    }
+
+    /// Replaces or removes the value at a dotted path. Does nothing if there is none.
+    pub fn put(&mut self, path: &str, value: Option<Tree>) {
+        self.put_at(&Vec::from_iter(split_path(path).map(|(_, word)| word)), value);
+    }
+
+    fn put_at(&mut self, words: &[&str], value: Option<Tree>) {
+        let Some((at, rest)) = words.split_first().and_then(|(word, rest)| Some((self.position(word)?, rest))) else { return };
+        let child = match self {
+            Tree::List(elements) if rest.is_empty() && value.is_none() => return drop(elements.remove(at)),
+            Tree::Table(entries) if rest.is_empty() && value.is_none() => return drop(entries.remove(at)),
+            Tree::List(elements) => &mut elements[at],
+            Tree::Table(entries) => &mut entries[at].1,
+            Tree::Leaf { .. } => return,
+        };
+        match value {
+            Some(value) if rest.is_empty() => *child = value,
+            value => child.put_at(rest, value),
+        }
+    }
+
+    /// Writes the value as TOML on one line.
+    pub fn inline(&self) -> String {
+        let entry = |(key, value): &(String, Tree)| format!("{} = {}", toml_edit::Key::new(key), value.inline());
+        match self {
+            Tree::Leaf { toml, .. } => toml.clone(),
+            Tree::List(elements) => format!("[{}]", Vec::from_iter(elements.iter().map(Tree::inline)).join(", ")),
+            Tree::Table(entries) if entries.is_empty() => "{}".to_owned(),
+            Tree::Table(entries) => format!("{{ {} }}", Vec::from_iter(entries.iter().map(entry)).join(", ")),
+        }
+    }
+}
+
+impl PartialEq for Tree {
+    fn eq(&self, other: &Tree) -> bool {
+        match (self, other) {
+            (Tree::Leaf { plain, toml }, Tree::Leaf { plain: theirs, toml: spelled }) => {
+                plain == theirs && toml.starts_with(['"', '\'']) == spelled.starts_with(['"', '\''])
+            }
+            (Tree::List(own), Tree::List(theirs)) => own == theirs,
+            (Tree::Table(own), Tree::Table(theirs)) => {
+                own.len() == theirs.len() && own.iter().all(|(key, value)| other.child(key) == Some(value))
+            }
+            _ => false,
+        }
+    }
+}
+
+/// Returns the content of a value that is no table or list, and whether it is a string.
+fn content(value: &DeValue) -> (String, bool) {
+    match value {
+        DeValue::String(text) => (text.to_string(), true),
+        DeValue::Integer(number) => (number.to_string(), false),
+        DeValue::Float(number) => (number.to_string(), false),
+        DeValue::Boolean(flag) => (flag.to_string(), false),
+        DeValue::Datetime(date) => (date.to_string(), false),
+        DeValue::Array(_) | DeValue::Table(_) => (String::new(), false),
+    }
+}
+
+/// Writes a text as a TOML string.
+pub fn quoted(text: &str) -> String {
+    toml_edit::Value::from(text).to_string()
+}
+
+/// Appends a word to a dotted path.
+pub fn join(path: &str, word: &str) -> String {
+    let (dot, quote) = (if path.is_empty() { "" } else { "." }, if word.contains('.') { "\"" } else { "" });
+    format!("{path}{dot}{quote}{word}{quote}")
+}
+
+/// A place where two trees differ: in a leaf, in a key that only one has, or in the elements of a list.
+pub struct Difference<'t> {
+    /// Each key on the way, or the name and index of an element.
+    pub steps: Vec<(String, Option<usize>)>,
+    pub old: Option<&'t Tree>,
+    pub new: Option<&'t Tree>,
+}
+
+impl Difference<'_> {
+    /// Returns the dotted path.
+    pub fn path(&self) -> String {
+        self.steps.iter().fold(String::new(), |path, (word, _)| join(&path, word))
+    }
+}
+
+/// Lists the differences; in each table, removed keys come last.
+pub fn differences<'t>(old: &'t Tree, new: &'t Tree) -> Vec<Difference<'t>> {
+    let mut found = Vec::new();
+    collect_differences(Difference { steps: Vec::new(), old: Some(old), new: Some(new) }, &mut found);
+    found
+}
+
+fn collect_differences<'t>(here: Difference<'t>, found: &mut Vec<Difference<'t>>) {
+    let below =
+        |word: &str, index, old, new| Difference { steps: [&here.steps[..], &[(word.to_owned(), index)]].concat(), old, new };
+    match (here.old, here.new) {
+        (old, new) if old == new => {}
+        (Some(old @ Tree::Table(before)), Some(new @ Tree::Table(after))) => {
+            let keys = after.iter().chain(before.iter().filter(|(key, _)| new.child(key).is_none()));
+            keys.for_each(|(key, _)| collect_differences(below(key, None, old.child(key), new.child(key)), found));
+        }
+        (Some(Tree::List(old)), Some(Tree::List(new))) if origins(old, new).into_iter().eq((0..old.len()).map(Some)) => {
+            for (at, (old, new)) in old.iter().zip(new).enumerate() {
+                collect_differences(below(old.name().unwrap_or(&at.to_string()), Some(at), Some(old), Some(new)), found);
+            }
+        }
+        _ => found.push(here),
+    }
+}
+
+/// Returns, for each new element, the index of the old one that it continues: an equal one, one of its name, or the one in its place.
+pub(super) fn origins(old: &[Tree], new: &[Tree]) -> Vec<Option<usize>> {
+    let (mut origins, mut is_free) = (vec![None; new.len()], vec![true; old.len()]);
+    let tests: [&dyn Fn(usize, usize) -> bool; 3] = [
+        &|from, to| old[from] == new[to],
+        &|from, to| old[from].name().is_some() && old[from].name() == new[to].name(),
+        &|from, to| from == to && old.len() == new.len(),
+    ];
+    for continues in tests {
+        for (to, origin) in origins.iter_mut().enumerate().filter(|(_, origin)| origin.is_none()) {
+            *origin = (to..old.len()).chain(0..to.min(old.len())).find(|from| is_free[*from] && continues(*from, to));
+            origin.iter().for_each(|from| is_free[*from] = false);
+        }
+    }
+    origins
+}

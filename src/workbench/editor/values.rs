@@ -1,0 +1,149 @@
+//! Values of the catalogue's keys: how they are shown, how typed text is read, and what a new one starts as.
+
+use crate::edit::{Tree, quoted};
+use folkmoot_base::format;
+use folkmoot_model::scenario::{Scenario, Term, shown, split_path};
+
+/// Returns the key of the catalogue at a path, in which names may be quoted.
+pub fn term_at(path: &str) -> Option<&'static Term> {
+    Term::at(&Vec::from_iter(split_path(path).map(|(_, word)| word.replace('.', "_"))).join("."))
+}
+
+pub fn mechanism(key: &str) -> Option<&'static Term> {
+    Term::at(&format!("decisions.*.route.*.{key}"))
+}
+
+/// Returns the first form of a value; for an option such as `{ seats = COUNT }`, the form inside.
+pub fn form(term: &Term) -> &str {
+    let first = term.forms.first().map_or("", String::as_str);
+    let inner = first.strip_prefix(&format!("{{ {} = ", term.name)).and_then(|rest| rest.strip_suffix(" }"));
+    inner.unwrap_or(first)
+}
+
+/// Returns whether a table can be written as a length of time alone, which stands for its one required key.
+pub fn has_short_form(term: &Term) -> bool {
+    !term.settings.is_empty() && form(term) == "TIME"
+}
+
+/// Returns whether a number is money. The parameters of a distribution have the unit of the key that it belongs to.
+fn is_money(term: &Term) -> bool {
+    let owner = term.path.rsplitn(3, '.').nth(2).and_then(Term::at).filter(|owner| owner.is_random());
+    let has_unit = !["sigma", "alpha"].contains(&term.name.as_str());
+    form(term) == "NUMBER" && owner.filter(|_| has_unit).unwrap_or(term).meaning.contains("currency units")
+}
+
+/// Returns the names that a key can refer to; none if it takes any text.
+pub fn names(term: &Term, path: &str, scenario: &Scenario) -> Vec<String> {
+    let bodies = scenario.bodies.iter().map(|body| body.name.clone());
+    let with_bodies = |words: &[&str]| words.iter().map(|word| (*word).to_owned()).chain(bodies.clone()).collect();
+    match term.name.as_str() {
+        "body" if path.starts_with("decisions.") => bodies.chain(["own_cell".to_owned()]).collect(),
+        "body" | "by" | "brought_by" => bodies.collect(),
+        "seats" => bodies.take(scenario.bodies.len() - scenario.cells.len()).collect(),
+        "judged_by" => with_bodies(&["nobody", "other_members"]),
+        "group" => scenario.groups.iter().map(|group| group.name.clone()).collect(),
+        "cell" | "done_by" => scenario.cells.iter().map(|cell| cell.name.clone()).collect(),
+        "kind" => scenario.kinds.iter().map(|kind| kind.name.clone()).collect(),
+        "escalate" => {
+            let kinds = scenario.kinds.iter().filter(|kind| split_path(path).nth(1).is_some_and(|(_, name)| name == kind.name));
+            kinds.flat_map(|kind| &kind.route).map(|stage| stage.name.clone()).collect()
+        }
+        _ => Vec::new(),
+    }
+}
+
+/// Returns a plausible value of a key, as TOML.
+pub fn example(term: &Term, path: &str, scenario: &Scenario) -> String {
+    let required = term.settings.iter().filter(|setting| setting.required);
+    let middle = term.stops.get(term.stops.len() / 2).copied();
+    let value = match (form(term), term.options.first()) {
+        _ if !term.settings.is_empty() && !has_short_form(term) => {
+            let entries = required.map(|setting| format!("{} = {}", setting.name, example(setting, path, scenario)));
+            format!("{{ {} }}", Vec::from_iter(entries).join(", "))
+        }
+        (_, Some(option)) if !term.is_random() => option_example(option, path, scenario),
+        ("COUNT", _) => "1".to_owned(),
+        ("NUMBER", _) => middle.unwrap_or(if is_money(term) { "10_000" } else { "1" }).to_owned(),
+        ("TIME" | "SHARE" | "RATE", _) => quoted(middle.unwrap_or("1 per 30 days")),
+        ("FLAG", _) => "true".to_owned(),
+        ("[NUMBER, NUMBER]", _) => return "[0, 1]".to_owned(),
+        _ => quoted(names(term, path, scenario).first().map_or("", String::as_str)),
+    };
+    if form(term).starts_with('[') { format!("[{value}]") } else { value }
+}
+
+/// Returns the value that chooses an option.
+pub fn option_example(option: &Term, path: &str, scenario: &Scenario) -> String {
+    let is_word = option.forms.first() == Some(&quoted(&option.name));
+    if is_word { quoted(&option.name) } else { format!("{{ {} = {} }}", option.name, example(option, path, scenario)) }
+}
+
+/// Formats a value for people: `€10 000`, `3 days`, `core team`.
+pub fn display(term: &Term, value: &Tree, scenario: &Scenario) -> String {
+    let plain = value.plain();
+    match (value, form(term)) {
+        (Tree::Table(_), _) if !term.options.is_empty() => shown(&value.inline()).replace('_', " "),
+        (Tree::List(_) | Tree::Table(_), _) => value.inline(),
+        (_, "RATE") if plain.parse::<f64>().is_ok() => format!("{plain} per day"),
+        _ if term.options.iter().any(|option| option.name == plain) => plain.replace('_', " "),
+        (_, "TEXT") if names(term, &term.path, scenario).is_empty() => plain.to_owned(),
+        (_, "TEXT") => scenario.called(plain),
+        _ if is_money(term) && plain.parse::<f64>().is_ok() => format::with_currency(&scenario.currency, &format::grouped(plain)),
+        _ => shown(plain),
+    }
+}
+
+/// Converts what a user has typed to a value for `--set`. Whatever is not understood is left for the scenario's reader to reject.
+pub fn from_typed(term: &Term, typed: &str, currency: &str) -> String {
+    let typed = typed.trim();
+    let compact: String = typed.replace(currency, "").split_whitespace().collect();
+    let number = compact.parse::<f64>().ok().filter(|number| number.is_finite());
+    match form(term) {
+        _ if !term.settings.is_empty() && !has_short_form(term) => typed.to_owned(),
+        "TEXT" => quoted(typed),
+        "NUMBER" | "COUNT" => plain_number(&compact, is_money(term) || form(term) == "COUNT").unwrap_or_else(|| typed.to_owned()),
+        "TIME" if number.is_some() => format!("{compact} {}", if compact == "1" { "day" } else { "days" }),
+        // The stops of a rate are per month.
+        "RATE" if number.is_some() && !term.stops.is_empty() => format!("{compact} per 30 days"),
+        "RATE" => typed.replace(" a ", " per "),
+        "SHARE" if number.is_some_and(|number| number > 1.0) => format!("{compact}%"),
+        "SHARE" => typed.replace(" %", "%"),
+        _ => typed.to_owned(),
+    }
+}
+
+/// Writes a number as TOML, with `_` between thousands. Commas separate thousands only where three decimals make no sense.
+pub fn plain_number(text: &str, has_few_decimals: bool) -> Option<String> {
+    let is_thousands = text.split('.').next()?.split(',').skip(1).all(|group| group.len() == 3);
+    let digits = if has_few_decimals && is_thousands { text.replace([',', '_'], "") } else { text.replace('_', "") };
+    digits.parse::<f64>().ok().filter(|number| number.is_finite())?;
+    let (whole, rest) = digits.split_at(digits.find(|c: char| !c.is_ascii_digit()).unwrap_or(digits.len()));
+    Some(if digits.starts_with('.') { format!("0{rest}") } else { format::group_digits(whole, '_') + rest })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn typed_values_are_read_as_people_mean_them() {
+        let stage = "decisions.a.route.b";
+        for (path, typed, value) in [
+            (format!("{stage}.when.cost_above"), " €12,500 ", "12_500"),
+            (format!("{stage}.when.cost_above"), "12\u{a0}500.50 €", "12_500.50"),
+            (format!("{stage}.when.cost_above"), "12,5", "12,5"),
+            (format!("{stage}.optimistic.window"), "7", "7 days"),
+            (format!("{stage}.optimistic.objections.seats"), "3", "3"),
+            (format!("{stage}.vote.quorum.participation"), "60", "60%"),
+            (format!("{stage}.vote.quorum.participation"), "0.6", "0.6"),
+            ("cells.\"a.b\".work.size.lognormal.median".to_owned(), "6,000", "6_000"),
+            ("cells.a.work.arrivals".to_owned(), "3", "3 per 30 days"),
+            ("cells.a.work.arrivals".to_owned(), "3 a month", "3 per month"),
+            ("people.a.theta".to_owned(), "0,125", "0,125"),
+            ("people.a.theta".to_owned(), ".5", "0.5"),
+            ("title".to_owned(), "2027", "\"2027\""),
+        ] {
+            assert_eq!(from_typed(term_at(&path).expect(&path), typed, "€"), value, "{path}");
+        }
+    }
+}

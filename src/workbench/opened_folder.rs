@@ -1,0 +1,46 @@
+//! The opened folder, which is the working directory. No path that a scenario names may lead out of it.
+
+use crate::edit::Tree;
+use folkmoot_model::scenario::{Document, Problems};
+use std::fs;
+use std::path::{Component, Path, PathBuf};
+use std::time::SystemTime;
+
+/// Returns whether a path stays inside the folder, links included. It need not exist, so the answer reveals nothing about
+/// files outside.
+pub fn contains(path: &Path) -> bool {
+    let Ok(root) = Path::new(".").canonicalize() else { return false };
+    let mut reached = root.clone();
+    path.components().all(|part| {
+        reached.push(part);
+        let is_missing = fs::symlink_metadata(&reached).is_err();
+        let is_inside = reached.canonicalize().is_ok_and(|found| found.starts_with(&root));
+        matches!(part, Component::Normal(_)) && is_missing || is_inside
+    })
+}
+
+/// Returns the paths of a scenario's tables.
+///
+/// # Errors
+/// When one lies outside the folder, or the text is not TOML.
+pub fn tables(path: &Path, text: &str) -> Result<Vec<PathBuf>, Problems> {
+    let (name, folder) = (path.display().to_string(), path.parent().unwrap_or(path));
+    let tree = Tree::parse(&name, text)?;
+    let groups = tree.at("people").map_or(&[][..], Tree::entries).iter();
+    let check = |(group, table): (&String, &str)| {
+        if contains(&folder.join(table)) {
+            return Ok(folder.join(table));
+        }
+        let message = format!("expected a table inside the opened folder, found `{table}`");
+        let problem = Document::parse(&name, text)?.at(&(crate::edit::join("people", group) + ".table"), message);
+        Err(problem.hint("copy the table into the folder of the scenario").into())
+    };
+    groups.filter_map(|(group, keys)| Some((group, keys.at("table")?.plain()))).map(check).collect()
+}
+
+/// The time of the last change and the size of each of some files.
+pub type Stamps = Vec<Option<(SystemTime, u64)>>;
+
+pub fn stamps<'p>(paths: impl IntoIterator<Item = &'p PathBuf>) -> Stamps {
+    paths.into_iter().map(|path| fs::metadata(path).ok().and_then(|found| Some((found.modified().ok()?, found.len())))).collect()
+}

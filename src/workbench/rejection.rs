@@ -1,0 +1,49 @@
+//! Why a request of the page was not carried out.
+
+use folkmoot_base::text::capital;
+use folkmoot_model::scenario::Problems;
+use folkmoot_study::error::Error;
+
+#[derive(Clone, Copy, Debug)]
+pub enum Cause {
+    /// The request is at fault.
+    Invalid,
+    /// It would reach what the workbench must not touch.
+    Forbidden,
+    /// There is no such request.
+    Unknown,
+    /// The machine is at fault.
+    Failed,
+}
+
+/// The cause, and a sentence for the user.
+#[derive(Debug)]
+pub struct Rejection(pub Cause, pub String);
+
+impl Rejection {
+    pub fn invalid(message: impl Into<String>) -> Rejection {
+        Rejection(Cause::Invalid, message.into())
+    }
+
+    pub fn forbidden(message: impl Into<String>) -> Rejection {
+        Rejection(Cause::Forbidden, message.into())
+    }
+}
+
+impl From<Problems> for Rejection {
+    fn from(Problems(problems): Problems) -> Rejection {
+        let sentences = problems.iter().take(1).flat_map(|first| [Some(&first.message), first.hint.as_ref()]).flatten();
+        Rejection::invalid(Vec::from_iter(sentences.map(|text| capital(text) + ".")).join(" "))
+    }
+}
+
+impl From<Error> for Rejection {
+    fn from(error: Error) -> Rejection {
+        match error {
+            Error::Refused(it) => {
+                Rejection::invalid(format!("Expected {}, found {}. {}.", it.expected, it.found, capital(&it.hint)))
+            }
+            other => Rejection(Cause::Failed, capital(&other.to_string().replace("\n  -->", ":"))),
+        }
+    }
+}

@@ -1,0 +1,151 @@
+//! Decides which differences count as findings, although the page looks at the trials several times and at many criteria.
+//!
+//! The 5 % chance of a false finding is divided among the looks, and Holm's method spreads each part over the criteria. By the
+//! union bound, the chance that a draft without any effect is ever given a finding is at most 5 %, as far as Student's p values hold.
+
+use folkmoot_base::stats::{Paired, holm};
+use folkmoot_study::experiment::brief::{NoCredit, Row, Trials};
+
+/// The numbers of trials at which results are published.
+pub const LOOKS: [usize; 6] = [25, 50, 100, 200, 400, MAX_TRIALS];
+pub const MAX_TRIALS: usize = 1_000;
+
+/// Below this, there is no finding.
+pub const MIN_TRIALS: usize = 50;
+
+/// The level of each of the four looks from 50 to 400 trials, which is about three standard errors, and that of the last.
+const INTERIM_LEVEL: f64 = 0.0025;
+const FINAL_LEVEL: f64 = 0.04;
+
+/// A difference below this part of its threshold is never in the headline.
+const MIN_HEADLINE_SIZE: f64 = 0.1;
+
+/// A criterion under the baseline and the draft.
+pub struct Contrast {
+    pub row: Row,
+    pub paired: Paired,
+    /// The largest difference that the brief ignores.
+    pub threshold: f64,
+    pub is_significant: bool,
+    /// Why the side that leads is not called better.
+    pub no_credit: Option<NoCredit>,
+}
+
+impl Contrast {
+    /// Returns a difference in thresholds, positive if the draft is worse.
+    pub fn worsening(&self, difference: f64) -> f64 {
+        let size = difference / self.threshold.max(f64::MIN_POSITIVE);
+        if self.row.is_more_better() { -size } else { size }
+    }
+
+    pub fn size(&self) -> f64 {
+        self.worsening(self.paired.difference)
+    }
+}
+
+/// Every criterion that has a value on both sides.
+pub struct Findings(pub Vec<Contrast>);
+
+impl Findings {
+    pub fn of(trials: &Trials) -> Findings {
+        let rows = Row::EVERY.iter().copied().filter(|row| trials.is_for_pages(*row));
+        let measured = Vec::from_iter(rows.filter_map(|row| Some((row, trials.apart(row, [0, 1])?))));
+        let verdicts = significance(&Vec::from_iter(measured.iter().map(|(_, paired)| paired.p.unwrap_or(1.0))), trials.n());
+        let contrast = |((row, paired), is_significant): ((Row, Paired), bool)| {
+            let lead = if (paired.difference > 0.0) == row.is_more_better() { [1, 0] } else { [0, 1] };
+            Contrast { row, paired, threshold: trials.matters(row), is_significant, no_credit: trials.no_credit(row, lead) }
+        };
+        Findings(measured.into_iter().zip(verdicts).map(contrast).collect())
+    }
+
+    pub fn get(&self, row: Row) -> Option<&Contrast> {
+        self.0.iter().find(|contrast| contrast.row == row)
+    }
+
+    /// Ranks the losses that come before any other difference, 0 for the rest: a standstill or a missed quorum, and above them a
+    /// fifth less value, or clearly less as the money runs out.
+    fn collapse_rank(&self, contrast: &Contrast) -> u8 {
+        let runs_out = || self.get(Row::RunsOut).is_some_and(|it| it.is_significant && it.size() > 1.0);
+        match contrast.row {
+            Row::Value if contrast.size() > 4.0 || contrast.size() > 1.0 && runs_out() => 2,
+            Row::Failed | Row::Quorum if contrast.size() > 1.0 => 1,
+            _ => 0,
+        }
+    }
+
+    /// Returns the largest significant difference in which the draft is worse, or better, of those that earn credit.
+    pub fn largest(&self, is_worse: bool) -> Option<&Contrast> {
+        let counts = |it: &&Contrast| it.is_significant && it.size().abs() >= MIN_HEADLINE_SIZE && (it.size() > 0.0) == is_worse;
+        // The share of dishonest requests paid only explains the money lost.
+        let is_explained = |it: &&Contrast| {
+            it.row == Row::Paid
+                && self.get(Row::Taken).filter(counts).is_some_and(|money| money.size().abs() >= it.size().abs().min(1.0))
+        };
+        let found = self.0.iter().filter(counts).filter(|it| it.no_credit.is_none() && !is_explained(it));
+        found.max_by(|one, other| {
+            self.collapse_rank(one).cmp(&self.collapse_rank(other)).then(one.size().abs().total_cmp(&other.size().abs()))
+        })
+    }
+
+    /// Returns the criterion of the headline: the gain, unless it is minor and the price is larger, or the price is a collapse.
+    pub fn main(&self) -> Option<Row> {
+        let [gain, price] = [false, true].map(|is_worse| self.largest(is_worse));
+        let leads =
+            |gain: &&Contrast| price.is_none_or(|price| self.collapse_rank(price) == 0 && -gain.size() >= price.size().min(1.0));
+        gain.filter(leads).or(price).map(|contrast| contrast.row)
+    }
+}
+
+/// Returns which of the p values of one look are significant.
+fn significance(p_values: &[f64], n_trials: usize) -> Vec<bool> {
+    let level = if n_trials < MAX_TRIALS { INTERIM_LEVEL } else { FINAL_LEVEL };
+    holm(p_values).into_iter().map(|p| n_trials >= MIN_TRIALS && p <= level).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use folkmoot_base::dice::{Dice, Key, Purpose};
+    use folkmoot_base::stats::paired;
+
+    /// Returns the share of simulated comparisons with a finding at any look, where all criteria differ by `effect` standard deviations.
+    fn share_with_finding(n_comparisons: u64, n_criteria: usize, effect: f64) -> f64 {
+        let has_finding = |seed: &u64| {
+            let mut dice = Dice::new(*seed, 0).stream(Purpose::Resample, Key::NONE, Key::NONE, 0);
+            let mut column = |_| Vec::from_iter((0..MAX_TRIALS).map(|_| effect + (dice.uniform() - 0.5) * 12_f64.sqrt()));
+            let columns = Vec::from_iter((0..n_criteria).map(&mut column));
+            let p =
+                |column: &Vec<f64>, n| paired(&vec![0.0; n], &column[..n], 0.95).and_then(|it| it.p).expect("there are pairs");
+            LOOKS.into_iter().any(|n| significance(&Vec::from_iter(columns.iter().map(|it| p(it, n))), n).contains(&true))
+        };
+        (0..n_comparisons).filter(has_finding).count() as f64 / n_comparisons as f64
+    }
+
+    #[test]
+    fn the_headline_names_the_gain_unless_it_is_minor_or_comes_with_a_collapse() {
+        for (differences, expected) in [
+            (&[(Row::Taken, -2.0), (Row::Long, 3.0)][..], Some(Row::Taken)),
+            (&[(Row::Taken, -0.5), (Row::Long, 3.0)], Some(Row::Long)),
+            (&[(Row::Harmful, -16.0), (Row::Stopped, 19.0), (Row::Value, -10.0)], Some(Row::Value)),
+            (&[(Row::Taken, -1.5), (Row::Paid, -3.0)], Some(Row::Taken)),
+            (&[(Row::Taken, -0.2), (Row::Paid, -1.2)], Some(Row::Paid)),
+            (&[(Row::Stopped, 6.0), (Row::Failed, 5.0), (Row::RunsOut, 8.0), (Row::Value, -3.6)], Some(Row::Value)),
+            (&[(Row::Power, -3.0), (Row::Failed, 2.0)], Some(Row::Failed)),
+            (&[(Row::Open, 0.01)], None),
+        ] {
+            let contrast = |&(row, difference): &(Row, f64)| {
+                let paired = paired(&[0.0], &[difference], 0.95).expect("there is a pair");
+                Contrast { row, paired, threshold: 1.0, is_significant: true, no_credit: None }
+            };
+            assert_eq!(Findings(differences.iter().map(contrast).collect()).main(), expected, "{differences:?}");
+        }
+    }
+
+    #[test]
+    fn repeated_looks_at_several_criteria_keep_false_findings_near_five_percent() {
+        // Two standard errors of this sample are 1.4 points. Testing each look and criterion at 5 % would give over 50 %.
+        let share = share_with_finding(1_000, 4, 0.0);
+        assert!((0.03..=0.064).contains(&share), "{share}");
+        assert!(share_with_finding(50, 1, 0.15) > 0.95);
+    }
+}

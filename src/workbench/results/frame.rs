@@ -1,0 +1,217 @@
+//! One look at the trials: the headline, the table of criteria, the balance of power and the timeline.
+
+use super::findings::{Contrast, Findings, LOOKS, MAX_TRIALS, MIN_TRIALS};
+use super::wording::Wording;
+use crate::session::Pair;
+use folkmoot_base::format;
+use folkmoot_base::format::distinct;
+use folkmoot_base::text::capital;
+use folkmoot_model::metrics::{GroupBalance, Milestone, PowerBalance};
+use folkmoot_model::scenario::Scenario;
+use folkmoot_model::story::indirect_leader;
+use folkmoot_model::story::plan_in_words;
+use folkmoot_study::experiment::brief::{Row, Trials, bounds};
+use folkmoot_study::export::brief::alerts::describe_alerts;
+use folkmoot_study::export::brief::numbers::duration_words;
+use serde_json::{Value, json};
+
+/// The rows that are always shown if they have a value. Others follow when they differ.
+const USUAL_ROWS: [Row; 7] = [Row::Power, Row::Shortfall, Row::Value, Row::Taken, Row::Stopped, Row::Wait, Row::Long];
+
+/// Any other row is shown if it differs by this part of its threshold, or is named in the headline.
+const MIN_FURTHER_ROW_SIZE: f64 = 0.5;
+
+/// A difference below this part of its threshold reads as "about the same" even if it is significant.
+const NEGLIGIBLE_SIZE: f64 = 0.01;
+
+/// The rows of the presentation.
+const N_PRESENTED: usize = 3;
+
+pub fn frame(pair: &Pair, trials: &Trials) -> Value {
+    let (scenarios, findings) = (pair.scenarios(), Findings::of(trials));
+    let wording = Wording::new(trials, scenarios[1]);
+    let balances = [0, 1].map(|set| trials.power_balance(set, scenarios[set]));
+    let has_value = |row: &Row| (0..2).any(|set| trials.typical(set, *row).is_some_and(|mean| *row != Row::Taken || mean > 0.0));
+    let extremes = [false, true].into_iter().filter_map(|is_worse| findings.largest(is_worse)).map(|contrast| contrast.row);
+    let leading = Vec::from_iter(findings.main().into_iter().chain(extremes));
+    let differing = findings.0.iter().filter(|it| it.is_significant && it.size().abs() > MIN_FURTHER_ROW_SIZE).map(|it| it.row);
+    let is_common = |row: &Row| (0..2).any(|set| trials.typical(set, *row) >= Some(trials.matters(*row)));
+    let failures = [Row::RunsOut, Row::Quorum].into_iter().filter(|row| trials.is_for_pages(*row)).filter(is_common);
+    // Without funders, nobody is counted among those who leave.
+    let is_usual = |row: &Row| has_value(row) && (*row != Row::Shortfall || has_value(&Row::Left));
+    let rows = distinct(USUAL_ROWS.into_iter().filter(is_usual).chain(failures).chain(differing).chain(leading.clone()));
+    // The room must see a clear change in the value delivered, whatever else changes.
+    let value = findings.get(Row::Value).filter(|it| it.is_significant && it.size().abs() > 1.0).map(|it| it.row);
+    let presented = distinct(
+        leading
+            .into_iter()
+            .chain(value)
+            .chain([Row::Power, Row::Value, Row::Taken, Row::Wait])
+            .filter(|it| rows.contains(it))
+            .chain(rows.clone()),
+    );
+    let first_look = Trials::side_by_side(&[trials], LOOKS[0]);
+    let (n, n_failed) = (trials.n(), trials.n_failed(0) + trials.n_failed(1));
+    let days = scenarios[1].clock.days(scenarios[1].horizon);
+    json!({
+        "n": n,
+        "progress": n as f64 / MAX_TRIALS as f64,
+        "status": if n < MAX_TRIALS { format!("{n} of {} runs", format::count(MAX_TRIALS)) } else { format!("{} runs", format::count(n)) },
+        "method": format!("Means of {} simulated runs of {}. Not a forecast. {}", format::count(n), duration_words(days), scenarios[0].describe_value_unit()),
+        "failures": (n_failed > 0).then(|| format!("{n_failed} runs failed and are left out; `folkmoot run` reports the cause.")),
+        "headline": with_alerts(pair, trials, headline(pair, trials, &findings, &wording)),
+        "assumption": assumption(scenarios[1]),
+        "rows": Value::from_iter(rows.iter().map(|row| table_row(*row, [trials, &first_look], findings.get(*row), &wording))),
+        "presented": Value::from_iter(presented.iter().take(N_PRESENTED).map(|row| row.id())),
+        "narrowing": findings.main().map(|row| narrowing(trials, row)),
+        "power": { "headline": balances[1].headline(), "groups": power_rows(&balances) },
+        "timeline": timeline(trials, scenarios),
+    })
+}
+
+/// Puts first that the money runs out, or that meetings hardly ever reach their quorum, and the main sentence below it.
+fn with_alerts(pair: &Pair, trials: &Trials, [main, qualifier]: [String; 2]) -> [String; 2] {
+    let (scenarios, names) = (pair.scenarios(), ["the baseline", "the draft"].map(str::to_owned));
+    let (scenarios, names) = if pair.is_unchanged() { (&scenarios[..1], &[][..]) } else { (&scenarios[..], &names[..]) };
+    let alerts = describe_alerts(scenarios, names, &|set, id| trials.mean_of(set, id));
+    if alerts.is_empty() {
+        return [main, qualifier];
+    }
+    [alerts.join(" ").trim_end_matches('.').to_owned(), format!("{main}. {qualifier}")]
+}
+
+/// Returns the main sentence, and the one that qualifies it.
+fn headline(pair: &Pair, trials: &Trials, findings: &Findings, wording: &Wording) -> [String; 2] {
+    if pair.is_unchanged() {
+        let balance = trials.power_balance(1, &pair.sides[1].scenario);
+        let in_office = balance.strongest().and_then(|group| Some((group, group.formal_power?)));
+        let (indirect, over) = (indirect_leader(&balance), if balance.is_about_spending { " over spending" } else { "" });
+        let how = if indirect.is_some() { " indirectly" } else { "" };
+        let power = indirect.or(in_office).map(|(group, share)| {
+            format!("Most power{over} lies{how} with the {}: {}", group.name, format::whole_percent(share))
+        });
+        return [
+            power.unwrap_or_else(|| "No request can pass under these rules".to_owned()),
+            "Change a rule to see what it does.".to_owned(),
+        ];
+    }
+    let Some(main) = findings.main().and_then(|row| findings.get(row)) else {
+        let is_identical = findings.0.iter().all(|it| bounds(&it.paired) == (0.0, 0.0));
+        return match trials.n() {
+            ..MIN_TRIALS => ["Too early to say", "More runs are on their way."],
+            MIN_TRIALS..MAX_TRIALS => ["No clear difference so far", "More runs are on their way."],
+            _ if is_identical => ["The draft changes none of these results", "Every run gives the same numbers on both sides."],
+            _ if findings.0.iter().any(|it| it.is_significant && it.no_credit.is_some() && it.size().abs() > 1.0) => {
+                ["Neither side is better", "The table says why its differences earn no credit."]
+            }
+            _ if findings.0.iter().any(|it| it.is_significant) => {
+                ["The draft makes hardly any difference", "Every clear difference is tiny."]
+            }
+            _ => ["The draft makes no clear difference", "The intervals show how large a difference could still be."],
+        }
+        .map(str::to_owned);
+    };
+    let is_gain = main.size() < 0.0;
+    let counterpart = match (findings.largest(is_gain), is_gain) {
+        (Some(price), true) => format!("The price: it {}.", wording.clause(price)),
+        (Some(gain), false) => format!("The gain: it {}.", wording.clause(gain)),
+        (None, true) => "No clear price worth naming.".to_owned(),
+        (None, false) => "No clear gain worth naming.".to_owned(),
+    };
+    let minor = if findings.0.iter().all(|it| !it.is_significant || it.size().abs() < 1.0) {
+        "All clear differences are minor. "
+    } else {
+        ""
+    };
+    [format!("The draft {}", wording.clause(main)), format!("{minor}{counterpart}")]
+}
+
+fn assumption(scenario: &Scenario) -> String {
+    plan_in_words(scenario)
+        .map_or_else(|| "Assumes that nobody is dishonest.".to_owned(), |(who, _)| format!("Assumes dishonesty by {who}."))
+}
+
+/// The scale of the bars comes from the first look, so that it stays fixed while trials arrive.
+fn table_row(row: Row, [trials, first_look]: [&Trials; 2], contrast: Option<&Contrast>, wording: &Wording) -> Value {
+    let largest = (0..2).filter_map(|set| first_look.typical(set, row)).fold(0.0, f64::max);
+    let is_share = !matches!(row, Row::Taken | Row::Wait | Row::Long | Row::Value | Row::Blockers);
+    let scale = if is_share { 1.0 } else { (1.4 * largest).max(2.0 * first_look.matters(row)).max(f64::MIN_POSITIVE) };
+    let side = |set: usize| {
+        let mean = trials.typical(set, row);
+        json!({ "mean": mean, "text": wording.mean(set, row), "bar": (mean.unwrap_or(0.0) / scale).clamp(0.0, 1.0) })
+    };
+    let difference = contrast.map(|contrast| {
+        let (low, high) = bounds(&contrast.paired);
+        let verdict = match contrast.size() {
+            size if !contrast.is_significant || size.abs() < NEGLIGIBLE_SIZE => "unclear",
+            _ if contrast.no_credit.is_some() => "uncredited",
+            ..-1.0 => "better",
+            1.0.. => "worse",
+            _ => "minor",
+        };
+        let text = match verdict {
+            "unclear" if (low, high) == (0.0, 0.0) => "no difference".to_owned(),
+            "unclear" if low.abs().max(high.abs()) < MIN_FURTHER_ROW_SIZE * contrast.threshold => "about the same".to_owned(),
+            "unclear" if trials.n() < MIN_TRIALS => "too early to say".to_owned(),
+            "unclear" => "no clear difference".to_owned(),
+            _ => wording.difference(contrast),
+        };
+        let values = [low, contrast.paired.difference, high];
+        let marks = values.map(|value| axis_position(contrast.worsening(value)));
+        let leader = if contrast.size() < 0.0 { "draft" } else { "baseline" };
+        let interval = match contrast.no_credit.filter(|_| verdict == "uncredited") {
+            Some(why) => format!("no credit: the {leader} {}", why.reason()),
+            None => wording.interval(contrast),
+        };
+        json!({ "values": values, "marks": marks, "verdict": verdict, "text": text, "interval": interval })
+    });
+    json!({ "id": row.id(), "label": row.label(), "note": wording.note(row), "sides": [side(0), side(1)], "difference": difference })
+}
+
+/// Maps a difference in thresholds to 0 to 1. The middle half is linear and holds the minor differences.
+fn axis_position(size: f64) -> f64 {
+    0.5 + 0.25 * if size.abs() <= 1.0 { size } else { size.signum() * (2.0 - 1.0 / size.abs()) }
+}
+
+/// Returns the interval of a difference at each look so far, scaled to 0 to 1.
+fn narrowing(trials: &Trials, row: Row) -> Vec<[f64; 2]> {
+    let looks =
+        LOOKS.into_iter().filter(|n| *n <= trials.n()).filter_map(|n| Trials::side_by_side(&[trials], n).apart(row, [0, 1]));
+    let intervals = Vec::from_iter(looks.map(|paired| <[f64; 2]>::from(bounds(&paired))));
+    let ends = || intervals.iter().flatten().copied();
+    let (least, most) = (ends().fold(f64::INFINITY, f64::min), ends().fold(f64::NEG_INFINITY, f64::max));
+    intervals.iter().map(|ends| ends.map(|end| if most > least { (end - least) / (most - least) } else { 0.5 })).collect()
+}
+
+/// Returns, for each group, the money given, formal power and decisions swung on both sides.
+fn power_rows(balances: &[PowerBalance; 2]) -> Value {
+    let all = || balances.iter().rev().flat_map(|balance| &balance.groups);
+    let has_any = |group: &&GroupBalance| group.shares()[..3].iter().any(|share| *share > Some(0.0));
+    Value::from_iter(distinct(all().filter(has_any).map(|group| &group.group)).into_iter().filter_map(|id| {
+        let group = all().find(|group| group.group == *id)?;
+        let share = |column: usize, balance: &PowerBalance| {
+            let share = balance.groups.iter().find(|group| group.group == *id).and_then(|group| group.shares()[column]);
+            json!({ "bar": share.unwrap_or(0.0), "text": share.map_or_else(|| "\u{2013}".to_owned(), format::whole_percent) })
+        };
+        let count = if group.members > 1 { format!(" ({})", format::count(group.members)) } else { String::new() };
+        let columns = [0, 1, 2].map(|column| balances.each_ref().map(|balance| share(column, balance)));
+        Some(json!({ "label": capital(&group.name) + &count, "columns": columns }))
+    }))
+}
+
+/// Returns each change of the scenarios, with the days on which it begins as shares of the horizon.
+fn timeline(trials: &Trials, scenarios: [&Scenario; 2]) -> Value {
+    let timelines = [0, 1].map(|set| trials.timeline(set, scenarios[set]));
+    let horizon = scenarios.map(|scenario| scenario.clock.days(scenario.horizon)).into_iter().fold(0.0, f64::max);
+    Value::from_iter(distinct(timelines.iter().rev().flatten().map(|milestone| &milestone.change)).into_iter().map(|name| {
+        let lane = |timeline: &Vec<Milestone>| match timeline.iter().find(|milestone| milestone.change == *name) {
+            Some(Milestone { median_day: Some(day), day_range: Some([early, late]), share_of_runs, .. }) => {
+                let text = format!("day {}, in {} of runs", format::trimmed(*day, 0), format::whole_percent(*share_of_runs));
+                json!({ "text": text, "marks": ([early, day, late].map(|day| day / horizon)) })
+            }
+            Some(_) => json!({ "text": "in no run", "marks": null }),
+            None => json!({ "text": "not in these rules", "marks": null }),
+        };
+        json!({ "label": capital(&scenarios[1].called(name)), "lanes": timelines.each_ref().map(lane) })
+    }))
+}

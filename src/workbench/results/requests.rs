@@ -1,0 +1,79 @@
+//! Records what happens to each request in a few runs, for the route diagram and the story.
+
+use folkmoot_base::rules::Stage;
+use folkmoot_base::units::{Money, Tick};
+use folkmoot_model::event::Event;
+use folkmoot_model::scenario::Scenario;
+use folkmoot_study::experiment::compare::{Fate, Fates, Passage};
+use folkmoot_study::runs::Worker;
+use std::sync::atomic::AtomicBool;
+
+/// A log has about this many requests, from at most [`MAX_RUNS`] runs.
+const N_LOGGED_REQUESTS: f64 = 3_000.0;
+const MAX_RUNS: f64 = 20.0;
+
+/// The requests of the first runs.
+pub type Log = Vec<Vec<Request>>;
+
+/// A proposal that is no motion.
+pub struct Request {
+    /// As in a trace.
+    pub name: String,
+    pub fate: Fate,
+    pub proposer_group: usize,
+    pub cost: Money,
+    /// The part of the cost that the proposer means to steal.
+    pub diverted: Money,
+    pub submitted: Tick,
+    pub decided: Option<Tick>,
+    pub discovered: Option<Tick>,
+    /// Each tick with an objection.
+    pub objections: Vec<Tick>,
+}
+
+impl Request {
+    pub fn stage<'s>(&self, scenario: &'s Scenario, passage: &Passage) -> &'s Stage {
+        let kind = scenario.sources[self.fate.source.idx()].kind;
+        &scenario.version(passage.version).kinds[kind.idx()].route[passage.stage.idx()]
+    }
+}
+
+/// Returns `None` if `stop` was set.
+pub fn record_log(scenario: &Scenario, stop: &AtomicBool) -> Option<Log> {
+    let n_runs = (N_LOGGED_REQUESTS / scenario.demand.proposals().max(1.0)).clamp(1.0, MAX_RUNS) as u64;
+    (0..n_runs).map(|replicate| record_run(scenario, replicate, stop)).collect()
+}
+
+pub fn record_run(scenario: &Scenario, replicate: u64, stop: &AtomicBool) -> Option<Vec<Request>> {
+    let (mut fates, mut requests) = (Fates::default(), Vec::<Request>::new());
+    Worker::new(scenario, stop).without_series().with_metrics(&[]).run_watched(replicate, &mut |world, events| {
+        fates.see(world, events);
+        let (table, now) = (world.proposals(), Tick(world.now().0 - 1));
+        for event in events {
+            match *event {
+                Event::Submitted(id) => {
+                    let (at, fate) = (id.idx(), fates.all[id.idx()].clone());
+                    requests.push(Request {
+                        name: format!("{}-{}", scenario.sources[fate.source.idx()].name, u64::from(fate.arrival) + 1),
+                        fate,
+                        proposer_group: world.parties().group()[table.proposer()[at].idx()].idx(),
+                        cost: table.cost()[at],
+                        diverted: table.diverted()[at],
+                        submitted: now,
+                        decided: None,
+                        discovered: None,
+                        objections: Vec::new(),
+                    });
+                }
+                Event::Objected(_, id, _) if requests[id.idx()].objections.last() != Some(&now) => {
+                    requests[id.idx()].objections.push(now)
+                }
+                Event::Decided(id, _) => requests[id.idx()].decided = Some(now),
+                Event::Discovered(id) => requests[id.idx()].discovered = Some(now),
+                _ => {}
+            }
+        }
+    })?;
+    let finished = requests.into_iter().zip(fates.all).map(|(request, fate)| Request { fate, ..request });
+    Some(finished.filter(|request| !scenario.sources[request.fate.source.idx()].is_motion).collect())
+}

@@ -1,0 +1,248 @@
+//! The open scenario: the texts of the baseline and the draft, their history, and the file on disk.
+
+use crate::edit::{Preview, TextFile, Tree};
+use crate::opened_folder::{self, Stamps};
+use crate::rejection::Rejection;
+use folkmoot_model::scenario::{Problem, Problems, Scenario};
+use folkmoot_study::command_line::{Edit, with_seed};
+use folkmoot_study::runs::sha256;
+use serde_json::{Value, json};
+use std::collections::VecDeque;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+/// Undo keeps at most this much text.
+const MAX_HISTORY_BYTES: usize = 16_000_000;
+
+/// A valid rule set.
+#[derive(Clone)]
+pub struct Side {
+    pub text: String,
+    pub scenario: Scenario,
+    pub authored: Tree,
+    /// With every default.
+    pub resolved: Tree,
+    pub warnings: Vec<Problem>,
+    /// The edits by which `scenario` differs from the text, to have the baseline's unit of value and prices.
+    pub shared_defaults: Vec<Edit>,
+    /// The seed that the text gives; `scenario` may have another.
+    own_seed: u64,
+    tables: Vec<PathBuf>,
+    /// Of `tables`, when they were read.
+    stamps: Stamps,
+}
+
+/// The baseline and the draft, in this order, with the same seed.
+#[derive(Clone)]
+pub struct Pair {
+    pub revision: u64,
+    pub path: PathBuf,
+    pub sides: [Arc<Side>; 2],
+}
+
+impl Pair {
+    pub fn scenarios(&self) -> [&Scenario; 2] {
+        self.sides.each_ref().map(|side| &side.scenario)
+    }
+
+    pub fn is_unchanged(&self) -> bool {
+        self.sides[0].scenario.resolved == self.sides[1].scenario.resolved
+    }
+}
+
+pub struct Session {
+    pub path: PathBuf,
+    /// The file as it was last read or written.
+    pub file: TextFile,
+    /// The hash of the file on disk, while it differs from `file` and the draft has unsaved edits.
+    pub conflict: Option<String>,
+    /// The texts of the baseline and the draft.
+    pub texts: [String; 2],
+    /// Rises with every change of `texts`, also from one file to the next.
+    pub revision: u64,
+    /// The rule sets of the last valid revision.
+    pub pair: Option<Pair>,
+    /// Empty if the draft is valid.
+    pub errors: Vec<Problem>,
+    /// The key of the last edit; empty for the whole text. Further edits of it are undone together with that one.
+    pub last_key: Option<String>,
+    history: VecDeque<[String; 2]>,
+    /// Of the tables of `pair`, when the texts were last read.
+    stamps: Stamps,
+}
+
+impl Session {
+    pub fn open(path: &Path, revision: u64) -> Result<Session, Problems> {
+        let file = TextFile::read(path)?;
+        let (texts, (conflict, pair, errors, last_key, history, stamps)) =
+            ([(); 2].map(|()| file.text.clone()), Default::default());
+        let mut session =
+            Session { path: path.to_owned(), file, conflict, texts, revision, pair, errors, last_key, history, stamps };
+        session.load();
+        Ok(session)
+    }
+
+    pub fn name(&self) -> String {
+        self.path.display().to_string()
+    }
+
+    /// Returns the rule sets, unless the draft is invalid.
+    pub fn valid_pair(&self) -> Result<&Pair, Rejection> {
+        self.pair
+            .as_ref()
+            .filter(|_| self.errors.is_empty())
+            .ok_or_else(|| Rejection::invalid("Correct the error in the draft first."))
+    }
+
+    pub fn is_unsaved(&self) -> bool {
+        self.texts[1] != self.file.text
+    }
+
+    pub fn can_undo(&self) -> bool {
+        !self.history.is_empty()
+    }
+
+    /// Replaces the texts, as an edit of `key` if that is given.
+    pub fn change(&mut self, texts: [String; 2], key: Option<String>) {
+        if texts == self.texts {
+            return;
+        }
+        // An edit that reverses the last one of a control restores the text, with any comments that were removed.
+        let are_controls = self.last_key.is_some() && ![&self.last_key, &key].contains(&&Some(String::new()));
+        let is_reversed =
+            |earlier: &&[String; 2]| earlier.iter().zip(&texts).all(|(old, new)| Tree::parse("", old) == Tree::parse("", new));
+        let texts = self.history.back().filter(|_| are_controls).filter(is_reversed).cloned().unwrap_or(texts);
+        let before = std::mem::replace(&mut self.texts, texts);
+        if key.is_none() || key != self.last_key {
+            self.history.push_back(before);
+        }
+        self.last_key = key;
+        if self.history.back() == Some(&self.texts) {
+            (_, self.last_key) = (self.history.pop_back(), None);
+        }
+        while self.history.len() > 1 && self.history.iter().flatten().map(String::len).sum::<usize>() > MAX_HISTORY_BYTES {
+            self.history.pop_front();
+        }
+        self.load();
+    }
+
+    pub fn undo(&mut self) {
+        if let Some(texts) = self.history.pop_back() {
+            (self.texts, self.last_key) = (texts, None);
+            self.load();
+        }
+    }
+
+    /// Returns what the latest earlier draft that had a value at this path had there.
+    pub fn earlier_value(&self, path: &str) -> Option<Tree> {
+        self.history.iter().rev().find_map(|[_, draft]| Tree::parse("", draft).ok()?.at(path).cloned())
+    }
+
+    /// Reads a text as if the file contained it, with its own seed or the given one.
+    pub fn load_side(&self, text: &str, seed: Option<u64>) -> Result<Arc<Side>, Problems> {
+        let mut known =
+            self.pair.iter().flat_map(|pair| &pair.sides).filter(|side| side.text == text && side.shared_defaults.is_empty());
+        if let Some(side) =
+            known.find(|it| it.scenario.seed == seed.unwrap_or(it.own_seed) && it.stamps == opened_folder::stamps(&it.tables))
+        {
+            return Ok(side.clone());
+        }
+        let tables = opened_folder::tables(&self.path, text)?;
+        let stamps = opened_folder::stamps(&tables);
+        let (mut scenario, warnings) = Scenario::load_text(&self.path, text, &[])?;
+        let own_seed = scenario.seed;
+        if seed.is_some_and(|seed| seed != own_seed) {
+            (scenario, _) = Scenario::load_text(&self.path, text, &with_seed(&[], seed))?;
+        }
+        let (authored, resolved) = (Tree::parse("", text)?, Tree::parse("", &scenario.resolved)?);
+        Ok(Arc::new(Side {
+            text: text.to_owned(),
+            scenario,
+            authored,
+            resolved,
+            warnings,
+            shared_defaults: Vec::new(),
+            own_seed,
+            tables,
+            stamps,
+        }))
+    }
+
+    /// Reads the baseline and the draft.
+    fn load_sides(&self) -> Result<[Arc<Side>; 2], Problems> {
+        let draft = self.load_side(&self.texts[1], None)?;
+        let baseline = (self.texts[0] != draft.text).then(|| self.load_side(&self.texts[0], Some(draft.scenario.seed)));
+        let baseline = baseline.and_then(Result::ok).unwrap_or_else(|| draft.clone());
+        let shared_defaults = draft.scenario.edits_to_share_defaults(&baseline.scenario);
+        if shared_defaults.is_empty() {
+            return Ok([baseline, draft]);
+        }
+        let (scenario, _) = Scenario::load_text(&self.path, &draft.text, &shared_defaults)?;
+        Ok([baseline, Arc::new(Side { scenario, shared_defaults, ..Arc::unwrap_or_clone(draft) })])
+    }
+
+    /// Reads both texts. If the baseline is invalid, as a file may be when it is opened, the first valid draft takes its place.
+    fn load(&mut self) {
+        self.revision += 1;
+        match self.load_sides() {
+            Ok(sides) => {
+                self.texts[0].clone_from(&sides[0].text);
+                (self.pair, self.errors) = (Some(Pair { revision: self.revision, path: self.path.clone(), sides }), Vec::new());
+            }
+            Err(Problems(errors)) => self.errors = errors,
+        }
+        self.stamps = self.table_stamps();
+    }
+
+    fn table_stamps(&self) -> Stamps {
+        opened_folder::stamps(self.pair.iter().flat_map(|pair| &pair.sides).flat_map(|side| &side.tables))
+    }
+
+    /// Returns the file as it is on disk now, unless it has gone or leads out of the folder.
+    fn read_again(&self) -> Option<TextFile> {
+        (opened_folder::contains(&self.path) && self.path.is_file()).then(|| TextFile::read(&self.path).ok())?
+    }
+
+    /// Reloads a file or a table that has changed on disk, or notes the conflict with unsaved edits. Returns whether anything changed.
+    pub fn check_file(&mut self) -> bool {
+        if self.table_stamps() != self.stamps {
+            self.load();
+            return true;
+        }
+        let changed = self.read_again().filter(|now| now.text != self.file.text);
+        if changed.is_some() && !self.is_unsaved() {
+            self.reload();
+            return true;
+        }
+        let conflict = changed.map(|now| sha256(now.text.as_bytes()));
+        std::mem::replace(&mut self.conflict, conflict) != self.conflict
+    }
+
+    /// Replaces the draft with the file on disk, and the baseline too unless another was pinned. This can be undone.
+    pub fn reload(&mut self) {
+        let Some(file) = self.read_again() else { return };
+        let baseline = if self.texts[0] == self.file.text { &file.text } else { &self.texts[0] };
+        self.change([baseline.clone(), file.text.clone()], None);
+        (self.file, self.conflict) = (file, None);
+    }
+
+    /// Writes the draft if `confirmed` is the `receipt` of a preview that still holds. Otherwise returns a new preview.
+    pub fn save(&mut self, confirmed: Option<&str>) -> Result<Value, Rejection> {
+        self.valid_pair()?;
+        if !opened_folder::contains(&self.path) {
+            return Err(Rejection::forbidden("The file now leads out of the opened folder. Export the scenario instead."));
+        }
+        let now = self.read_again();
+        let old = now.as_ref().map_or("", |now| &now.text);
+        let receipt = sha256(json!([old, self.texts[1]]).to_string().as_bytes());
+        if confirmed != Some(&receipt) {
+            let preview = Preview::new(old, &self.texts[1]);
+            return Ok(json!({ "receipt": receipt, "preview": preview, "is_conflict": old != self.file.text }));
+        }
+        if !self.file.write_if_unchanged(&self.texts[1], now.as_ref().map(TextFile::bytes))? {
+            return self.save(None);
+        }
+        (self.conflict, self.last_key) = (None, None);
+        Ok(json!({}))
+    }
+}
