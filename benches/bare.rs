@@ -1,7 +1,7 @@
 //! The runs of an experiment and nothing else: no rows, no tables, no reporting. `benches/sweep.sh` compares a sweep with it.
 
-use folkmoot::experiment::sweep::Bench;
-use folkmoot::plan::{Instead, Job, Plan};
+use folkmoot::experiment::sweep::WorkerCache;
+use folkmoot::plan::{Job, Overrides, Plan};
 use std::path::Path;
 use std::sync::atomic::AtomicBool;
 
@@ -11,9 +11,9 @@ fn main() {
         println!("bare EXPERIMENT REPLICATES: see benches/sweep.sh");
         return;
     };
-    let plan = Plan::load(Path::new(experiment), Instead::default()).unwrap_or_else(|problems| panic!("{problems}"));
+    let plan = Plan::load(Path::new(experiment), Overrides::default()).unwrap_or_else(|problems| panic!("{problems}"));
     let stop = AtomicBool::new(false);
-    let mut bench = Bench::new(&plan, None, &stop);
+    let mut bench = WorkerCache::new(&plan, None, &stop);
     let mut values = 0;
     for replicate in 0..replicates.parse::<u32>().expect("a number of replicates") {
         for point in 0..u32::try_from(plan.points.len()).expect("points are counted in u32") {

@@ -11,15 +11,15 @@
 //! what its row promises.
 
 use folkmoot::dice::{Dice, Key, Purpose, Stream};
-use folkmoot::discovery::{Cases, Criterion, Input, InputValues, Patience, Search, discover};
+use folkmoot::discovery::{Cases, Criterion, Input, InputValues, PeelOptions, Search, discover};
 use folkmoot::experiment::sensitivity::sensitivity;
 use folkmoot::experiment::sweep::{SweepRequest, sweep};
-use folkmoot::experiment::{How, Progress};
+use folkmoot::experiment::{Progress, RunOptions};
 use folkmoot::folder::{LEVEL, Manifest};
-use folkmoot::plan::{Instead, Plan, Shard, Way};
+use folkmoot::plan::{DesignKind, Overrides, Plan, Shard};
 use folkmoot::stats::sensitivity::{self, Cell, Estimate, Luck, Measure, given, morris, sobol};
 use folkmoot::stats::{Crossing, Interval, mean, quantile};
-use folkmoot::tables::{Axis, Column, Levels, Question, Settings, Tables, answer};
+use folkmoot::tables::{Axis, Column, Levels, Question, Settings, Tables, summarise_metric};
 use rayon::prelude::*;
 use std::fs;
 use std::path::Path;
@@ -220,10 +220,10 @@ fn swept<T: Send>(seeds: u64, text: impl Fn(u64) -> String + Sync, read: impl Fn
         let (file, out) = (place.path().join("study.toml"), place.path().join("results"));
         let text = format!("schema = 1\nquestion = 'Does it hold?'\nscenario = '{scenario}'\n{}", text(seed));
         fs::write(&file, text).expect("the file can be written");
-        let plan = Plan::load(&file, Instead::default()).unwrap_or_else(|problems| panic!("{problems}"));
+        let plan = Plan::load(&file, Overrides::default()).unwrap_or_else(|problems| panic!("{problems}"));
         // Parts have no pictures, which would take most of the time; this one is the whole.
         let shard = Some(Shard { number: 0, of: 1 });
-        let how = How::plainly("cargo bench --bench coverage", &out);
+        let how = RunOptions::new("cargo bench --bench coverage", &out);
         let request = SweepRequest { plan: &plan, shard, parts: None, how };
         sweep(&request, &AtomicBool::new(false), &mut |_: Progress| {}).expect("there is room for it");
         let mut manifest = Manifest::read(&out).ok().flatten().expect("a sweep leaves one");
@@ -261,7 +261,7 @@ fn summed_up(study: &Study, seeds: u64) -> Vec<Row> {
         let (number, values) = metric(tables, id);
         let place = |cell: &str| settings.cells.iter().position(|cells| cells.iter().any(|found| found == cell));
         let [seldom, often] = ["14 days", "7 days"].map(|cell| place(cell).expect("both are run"));
-        let answer = answer(tables, settings, number, &values, Question { baseline: often, ..QUESTION });
+        let answer = summarise_metric(tables, settings, number, &values, Question { baseline: often, ..QUESTION });
         let (interval, found) = match of {
             Of::Mean => answer.sights[seldom].summary.map(|summary| (summary.interval, vec![summary.mean])),
             Of::Median => Some((answer.medians[seldom], settings.units(&Column(tables, &values), seldom))),
@@ -299,7 +299,7 @@ fn equals(seeds: u64) -> Vec<Row> {
         let tables = tables(folder);
         let settings = Settings::of(&tables, &tables.levers()).expect("points differ");
         let (number, values) = metric(&tables, "delay_median_days");
-        answer(&tables, &settings, number, &values, QUESTION).sights.iter().all(|sight| sight.best || sight.rivals)
+        summarise_metric(&tables, &settings, number, &values, QUESTION).sights.iter().all(|sight| sight.best || sight.rivals)
     });
     vec![Row { what: "none excluded by delay_median_days".to_owned(), promise: AtLeast95, held }]
 }
@@ -323,7 +323,8 @@ fn interacting(seeds: u64) -> Vec<Row> {
         let tables = tables(place.path());
         let settings = Settings::of(&tables, &[tables.axis("rule").expect("it is a column")]).expect("points differ");
         let (number, values) = metric(&tables, "delay_p90_days");
-        let contrast = answer(&tables, &settings, number, &values, QUESTION).contrasts[1].and_then(|contrast| contrast.paired);
+        let contrast =
+            summarise_metric(&tables, &settings, number, &values, QUESTION).contrasts[1].and_then(|contrast| contrast.paired);
         contrast.and_then(|paired| paired.interval).is_some_and(|Interval { low, high, .. }| low <= 0.0 && 0.0 <= high)
     };
     let held = (1..=seeds).into_par_iter().map(held).collect();
@@ -377,7 +378,7 @@ fn estimated(seeds: u64, design: &str, measures: &[(Measure, Promise)]) -> Vec<R
         let number = tables.metric(METRIC).expect("a metric of the partnership");
         let points = tables.by_replicate(&[number]).expect("the table has its column").remove(0);
         let outcomes: Vec<Cell> = answer.swept.rows.iter().map(|&point| points[point].clone()).collect();
-        let samples = if let Way::Walks(samples) = answer.way { samples } else { Vec::new() };
+        let samples = if let DesignKind::Walks(samples) = answer.way { samples } else { Vec::new() };
         (answer.inputs, samples, outcomes, answer.findings[0].estimates.clone())
     });
     let inputs = &studies[0].0;
@@ -401,7 +402,7 @@ fn estimated(seeds: u64, design: &str, measures: &[(Measure, Promise)]) -> Vec<R
 /// The density of boxes at points that were held back; the long-run value is that at the points of all seeds.
 fn boxes(seeds: u64) -> Vec<Row> {
     const SEARCH: Search = Search {
-        patience: Patience { alpha: 0.05, least: 0.05 },
+        patience: PeelOptions { alpha: 0.05, least: 0.05 },
         wanted: Criterion::Balance,
         most: 1,
         held_back: 0.3,

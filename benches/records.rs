@@ -3,7 +3,7 @@
 #![expect(clippy::disallowed_methods, reason = "a benchmark reads the clock and its environment")]
 
 use folkmoot::dice::{Dice, Key, Purpose};
-use folkmoot::folder::leave;
+use folkmoot::folder::write_outputs;
 use folkmoot::records::{FitOptions, backtest, fit, import};
 use std::fs::File;
 use std::io::{BufWriter, Write};
@@ -38,7 +38,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     let importing = seconds(|| {
         let imported = import(std::slice::from_ref(&path), None).expect("the file is valid");
         assert_eq!(imported.summary.ballots, 1_000_000);
-        leave(&folder.join("record"), &imported.files(), true).expect("the record can be written")
+        write_outputs(&folder.join("record"), &imported.files(), true).expect("the record can be written")
     });
     std::fs::remove_dir_all(&folder)?;
     let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();

@@ -3,6 +3,7 @@
 //! Each module here re-exports the current module of the same name and adds the old names. The crate root exports these modules in
 //! place of the current ones, except to rustdoc. An old name therefore shadows a new item of the same name: do not reuse one.
 //! The old names live in this crate because several point from a lower module to a higher one, which would be a cycle in theirs.
+#![allow(deprecated, reason = "some old paths lead to old names")]
 #![allow(missing_docs, reason = "rustdoc shows the current modules instead")]
 
 pub mod discovery {

@@ -43,7 +43,7 @@
 //!
 //! # Compare rule sets
 //!
-//! [`compare()`] runs the rule sets of a [`Contest`] with common random numbers and returns a [`Comparison`]. This example gives members
+//! [`compare()`] runs the rule sets of a [`CompareRequest`] with common random numbers and returns a [`Comparison`]. This example gives members
 //! 14 days to object instead of 24 hours, and measures the extra delay.
 //!
 //! ```
@@ -56,8 +56,8 @@
 //!     Scenario::parse_with(preset.name, preset.text, &[edit]).map(|(scenario, _warnings)| scenario)
 //! };
 //! let (scenarios, metrics) = ([with_window("24 hours")?, with_window("14 days")?], ["delay_p90_days".to_owned()]);
-//! let contest = Contest { scenarios: &scenarios, metrics: &metrics, replicates: 5, threads: 1 };
-//! let comparison: Comparison = compare(&contest, Vec::new(), &AtomicBool::new(false), &mut |_| Ok(()))?.expect("not stopped");
+//! let request = CompareRequest { scenarios: &scenarios, metrics: &metrics, replicates: 5, threads: 1 };
+//! let comparison: Comparison = compare(&request, Vec::new(), &AtomicBool::new(false), &mut |_| Ok(()))?.expect("not stopped");
 //!
 //! let extra_delay = comparison.pairs[0].contrasts[0].paired.expect("five pairs");
 //! assert!(extra_delay.difference > 0.0);
@@ -66,7 +66,7 @@
 //!
 //! # Write a result folder
 //!
-//! [`conduct`] does what `folkmoot run` does. A [`RunRequest`] names the scenario, [`How`] holds the options, and the [`Conclusion`]
+//! [`run_scenario`] does what `folkmoot run` does. A [`RunRequest`] names the scenario, [`RunOptions`] holds the options, and the [`Conclusion`]
 //! carries the [`RunResults`] unless the experiment was stopped.
 //!
 //! ```
@@ -76,10 +76,10 @@
 //! let scenario = Scenario::parse(PRESETS[0].name, PRESETS[0].text)?;
 //! let folder = tempfile::tempdir()?;
 //! let out = folder.path().join("results");
-//! let how = How { plots: Plots::None, ..How::plainly("my-program", &out) };
+//! let how = RunOptions { plots: Plots::None, ..RunOptions::new("my-program", &out) };
 //! let request = RunRequest { scenario: &scenario, replicates: 2, how };
 //!
-//! let conclusion: Conclusion<RunResults> = conduct(&request, &AtomicBool::new(false), &mut |_progress| ())?;
+//! let conclusion: Conclusion<RunResults> = run_scenario(&request, &AtomicBool::new(false), &mut |_progress| ())?;
 //! assert!(matches!(conclusion, Conclusion::Finished(results) if results.runs.ok == 2));
 //! assert!(out.join("runs.csv").is_file());
 //! # Ok::<(), Box<dyn std::error::Error>>(())
@@ -87,7 +87,7 @@
 //!
 //! # Sweep a parameter
 //!
-//! A [`Plan`] is a checked experiment file, and [`Instead`] overrides its seed or number of replicates. [`sweep()`] runs a
+//! A [`Plan`] is a checked experiment file, and [`Overrides`] replace its seed or number of replicates. [`sweep()`] runs a
 //! [`SweepRequest`] into a result folder and returns [`SweepResults`].
 //!
 //! ```
@@ -107,8 +107,8 @@
 //! "#;
 //! std::fs::write(&experiment, text)?;
 //!
-//! let plan = Plan::load(&experiment, Instead { replicates: Some(2), ..Instead::default() })?;
-//! let how = How { plots: Plots::None, ..How::plainly("my-program", &out) };
+//! let plan = Plan::load(&experiment, Overrides { replicates: Some(2), ..Overrides::default() })?;
+//! let how = RunOptions { plots: Plots::None, ..RunOptions::new("my-program", &out) };
 //! let request = SweepRequest { plan: &plan, shard: None, parts: None, how };
 //! let conclusion: Conclusion<SweepResults> = sweep(&request, &AtomicBool::new(false), &mut |_progress| ())?;
 //! assert!(matches!(conclusion, Conclusion::Finished(results) if results.runs.ok == 4));
@@ -163,14 +163,21 @@
 
 pub use crate::engine::Simulation;
 pub use crate::event::{Event, Outcome};
-pub use crate::experiment::compare::{Comparison, Contest, compare};
+pub use crate::experiment::compare::{CompareRequest, Comparison, compare};
 pub use crate::experiment::sweep::{SweepRequest, SweepResults, sweep};
-pub use crate::experiment::{Conclusion, How, RunRequest, RunResults, conduct};
+pub use crate::experiment::{Conclusion, RunOptions, RunRequest, RunResults, run_scenario};
 pub use crate::metrics::{self, Metric, Record};
-pub use crate::plan::{Instead, Plan};
+pub use crate::plan::{Overrides, Plan};
 pub use crate::power::{Banzhaf, Game, Shapley};
 pub use crate::runs::{Ensemble, Run};
 pub use crate::scenario::{PRESETS, Problems, Scenario};
 pub use crate::stats::{Interval, Paired, mean, paired, t_interval};
 pub use crate::units::{Money, Ratio, Weight};
 pub use crate::world::World;
+
+#[allow(deprecated, reason = "the old names stay available")]
+#[doc(hidden)]
+pub use crate::{
+    experiment::{How, compare::Contest, conduct},
+    plan::Instead,
+};

@@ -1,7 +1,7 @@
 //! `explain`, `trace`, `compare` and the brief on limits, sanctions, audits and instalments.
 
 use folkmoot::engine::Simulation;
-use folkmoot::experiment::brief::{Row, Trials};
+use folkmoot::experiment::brief::{Criterion, Trials};
 use folkmoot::experiment::compare::{Changes, Fates};
 use folkmoot::scenario::Scenario;
 use folkmoot::story::{self, Focus, Names, Teller, constitution};
@@ -141,5 +141,5 @@ fn motions_are_not_paired_across_rule_sets() {
 fn the_brief_counts_the_loss_after_recovery_and_with_the_cost_of_audits() {
     let trials =
         Trials::run(&[scenario(&[])], 0..1, 1, &AtomicBool::new(false)).expect("there is room").expect("nobody stops it");
-    assert_eq!(trials.typical(0, Row::Taken), Some(10_000.0 - 5_000.0 + 500.0));
+    assert_eq!(trials.typical(0, Criterion::Taken), Some(10_000.0 - 5_000.0 + 500.0));
 }

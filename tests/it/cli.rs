@@ -3,7 +3,7 @@
 
 use expect_test::{Expect, expect};
 use folkmoot::dice::{Dice, Key, Purpose};
-use folkmoot::experiment::{Conclusion, How, Progress, RunRequest, conduct};
+use folkmoot::experiment::{Conclusion, Progress, RunOptions, RunRequest, run_scenario};
 use folkmoot::export::Plots;
 use folkmoot::folder::Mode;
 use folkmoot::metrics::{self, Columns};
@@ -325,10 +325,10 @@ fn conduct_until(place: &Place, out: &str, order: Order, replicates: u64, rows: 
     let scenario = Scenario::load(place.path("small.toml")).unwrap_or_else(|problems| panic!("{problems}"));
     let (stop, out) = (AtomicBool::new(false), place.path(out));
     let command = format!("folkmoot run small.toml --seed 7 --replicates {replicates}");
-    let how = How { threads: 3, order, mode: Mode::Resume, plots: Plots::Svg, ..How::plainly(&command, &out) };
+    let how = RunOptions { threads: 3, order, mode: Mode::Resume, plots: Plots::Svg, ..RunOptions::new(&command, &out) };
     let request = RunRequest { scenario: &scenario, replicates, how };
     let mut seen = 0;
-    let ended = conduct(&request, &stop, &mut |progress| {
+    let ended = run_scenario(&request, &stop, &mut |progress| {
         seen += u64::from(matches!(progress, Progress::New(_)));
         stop.store(seen >= rows, Ordering::Relaxed);
     });

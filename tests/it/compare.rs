@@ -2,7 +2,7 @@
 
 use expect_test::{Expect, expect};
 use folkmoot::event::Outcome;
-use folkmoot::experiment::compare::{Comparison, Contest, compare};
+use folkmoot::experiment::compare::{CompareRequest, Comparison, compare};
 use folkmoot::metrics::Unit;
 use folkmoot::scenario::Scenario;
 use serde_json::Value;
@@ -39,7 +39,7 @@ fn edited(edits: &[(&str, &str)]) -> Scenario {
 
 fn compared(scenarios: &[Scenario], metrics: &[&str], replicates: u64) -> Comparison {
     let metrics: Vec<String> = metrics.iter().map(|id| (*id).to_owned()).collect();
-    let contest = Contest { scenarios, metrics: &metrics, replicates, threads: 2 };
+    let contest = CompareRequest { scenarios, metrics: &metrics, replicates, threads: 2 };
     compare(&contest, Vec::new(), &AtomicBool::new(false), &mut |_| Ok(())).expect("there is room").expect("nobody stops it")
 }
 

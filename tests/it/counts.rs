@@ -3,7 +3,7 @@
 use crate::cli::{Place, stdout};
 use folkmoot::engine::Simulation;
 use folkmoot::event::{Event, Outcome};
-use folkmoot::experiment::brief::{Row, Trials};
+use folkmoot::experiment::brief::{Criterion, Trials};
 use folkmoot::metrics::{Columns, Record};
 use folkmoot::scenario::Scenario;
 use std::fs;
@@ -140,7 +140,7 @@ fn the_wait_is_reported_for_the_kind_that_the_rule_belongs_to() {
     let sets = [board(rule, other), board("timelock = { delay = \"9 days\" }", other)].map(|text| parse(&text));
     let trials = Trials::run(&sets, 0..4, 1, &AtomicBool::new(false)).expect("there is memory").expect("nobody stops it");
     assert_eq!(
-        (trials.kind_of_wait(), [0, 1].map(|set| trials.typical(set, Row::Wait))),
+        (trials.kind_of_wait(), [0, 1].map(|set| trials.typical(set, Criterion::Wait))),
         (Some("grants"), [Some(11.0), Some(9.0)])
     );
 }

@@ -3,7 +3,7 @@
 //! The numbers are those of EMA Workbench 2.5.3 (`Prim` with `mass_min=0.05`, `threshold=0.5`, `find_box`, its `peeling_trajectory`,
 //! `box_lims` and `qp`) on the same table, whose columns are made of whole numbers so that both have the same bits.
 
-use folkmoot::discovery::{Bounds, Cases, Input, InputValues, Limit, Patience, Step, restrictions, trajectory};
+use folkmoot::discovery::{Bounds, Cases, Input, InputValues, Limit, PeelOptions, Step, restrictions, trajectory};
 use folkmoot::stats::Crossing;
 
 /// Rows of the table.
@@ -69,7 +69,7 @@ fn close(limit: &Limit, low: Option<f64>, high: Option<f64>) {
 #[test]
 fn numbers_are_peeled_and_pasted_step_by_step_as_ema_workbench_does() {
     let cases = with_numbers();
-    let steps = trajectory(&cases, &[true; N as usize], Patience { alpha: 0.05, least: 0.05 });
+    let steps = trajectory(&cases, &[true; N as usize], PeelOptions { alpha: 0.05, least: 0.05 });
     let runs = [
         500, 475, 451, 428, 406, 385, 365, 346, 328, 311, 295, 280, 266, 252, 239, 227, 215, 204, 193, 183, 173, 164, 155, 147,
         139, 132, 125, 118, 112, 106, 100, 95, 90, 85, 80, 76, 63, 59, 56, 53, 42, 43,
@@ -97,7 +97,7 @@ fn numbers_are_peeled_and_pasted_step_by_step_as_ema_workbench_does() {
 #[test]
 fn less_patience_and_a_second_box_come_out_alike_too() {
     let cases = with_numbers();
-    let patience = Patience { alpha: 0.1, least: 0.05 };
+    let patience = PeelOptions { alpha: 0.1, least: 0.05 };
     let first = trajectory(&cases, &[true; N as usize], patience);
     let runs = [
         500, 450, 405, 364, 327, 294, 264, 237, 213, 191, 171, 153, 137, 123, 110, 99, 89, 80, 72, 59, 53, 47, 33, 29, 26, 27,
@@ -119,7 +119,7 @@ fn less_patience_and_a_second_box_come_out_alike_too() {
 #[test]
 fn words_are_taken_out_as_ema_workbench_does() {
     let cases = with_words();
-    let steps = trajectory(&cases, &[true; N as usize], Patience { alpha: 0.05, least: 0.05 });
+    let steps = trajectory(&cases, &[true; N as usize], PeelOptions { alpha: 0.05, least: 0.05 });
     let runs = [
         500, 357, 339, 322, 305, 289, 274, 260, 247, 234, 222, 210, 199, 189, 179, 170, 161, 152, 144, 136, 129, 122, 115, 109,
         103, 97, 92, 87, 82, 77, 73, 69, 65, 61, 57,

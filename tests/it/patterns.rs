@@ -2,7 +2,7 @@
 //! the pattern, the others are its controls.
 
 use crate::people::mean;
-use folkmoot::plan::{Instead, Plan};
+use folkmoot::plan::{Overrides, Plan};
 use std::path::Path;
 
 /// What the first world of a pattern shows, its controls must not.
@@ -11,7 +11,7 @@ use std::path::Path;
 /// * `shows`: looks at the means of the metric under them.
 fn check<const N: usize>(pattern: &str, metric: &str, settings: [usize; N], replicates: u64, shows: fn([f64; N]) -> bool) {
     let path = format!("scenarios/experiments/patterns/{pattern}.toml");
-    let plan = Plan::load(Path::new(&path), Instead::default()).unwrap_or_else(|problems| panic!("{problems}"));
+    let plan = Plan::load(Path::new(&path), Overrides::default()).unwrap_or_else(|problems| panic!("{problems}"));
     let n_worlds = plan.points.iter().map(|point| point.world).max().expect("a plan has points") + 1;
     let scenario = |setting: usize, world: usize| &plan.points[plan.rows[setting * n_worlds + world]].scenario;
     for world in 0..n_worlds {

@@ -1,7 +1,7 @@
 //! Experiments over a list of scenarios, and values that an experiment sets in all of them.
 
 use crate::cli::{Place, assert_same, code, stderr, stdout};
-use folkmoot::plan::{Instead, Plan};
+use folkmoot::plan::{Overrides, Plan};
 use folkmoot::scenario::Scenario;
 use std::collections::BTreeMap;
 use std::fs;
@@ -36,7 +36,7 @@ fn write_experiment(place: &Place, rest: &str) {
 
 fn plan(place: &Place, rest: &str) -> Result<Plan, String> {
     write_experiment(place, rest);
-    Plan::load(&place.path("e.toml"), Instead::default()).map_err(|problems| problems.to_string())
+    Plan::load(&place.path("e.toml"), Overrides::default()).map_err(|problems| problems.to_string())
 }
 
 #[track_caller]

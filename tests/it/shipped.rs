@@ -2,7 +2,7 @@
 
 use crate::cli::{Place, code, refused, stderr, stdout};
 use expect_test::expect;
-use folkmoot::plan::{Instead, Plan};
+use folkmoot::plan::{Overrides, Plan};
 use folkmoot::scenario::Scenario;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -48,7 +48,7 @@ fn every_shipped_file_is_listed_and_loads_where_it_is_written() {
             let expected: Vec<_> = expected.iter().map(|path| table(&original.with_file_name(path.as_str().unwrap()))).collect();
             let found: Vec<_> = found.iter().map(|path| table(&place.path(path.as_str().unwrap()))).collect();
             assert_eq!(found, expected, "the scenarios of {name}");
-            Plan::load(&written, Instead::default()).unwrap_or_else(|problems| panic!("{problems}"));
+            Plan::load(&written, Overrides::default()).unwrap_or_else(|problems| panic!("{problems}"));
             assert!(stderr(&output).contains("`folkmoot sweep "), "{}", stderr(&output));
         } else if !found.contains_key("limit") {
             Scenario::load(&written).unwrap_or_else(|problems| panic!("{problems}"));

@@ -2,9 +2,9 @@
 
 use crate::cli::{Place, assert_same, code, stderr, stdout};
 use folkmoot::experiment::Conclusion;
-use folkmoot::experiment::How;
+use folkmoot::experiment::RunOptions;
 use folkmoot::experiment::sweep::{SweepRequest, sweep};
-use folkmoot::plan::{Instead, Plan};
+use folkmoot::plan::{Overrides, Plan};
 use folkmoot::runs::{MODEL_VERSION, sha256};
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -283,9 +283,9 @@ fn an_interrupted_sweep_without_a_new_metric_keeps_its_rows() {
     let place = with_experiment(r#""1 day", "7 days""#);
     exits(&place, "sweep w.toml --out old", 0);
     age(&place, "old", 2);
-    let plan = Plan::load(&place.path("w.toml"), Instead { seed: None, replicates: Some(20) }).expect("it is valid");
+    let plan = Plan::load(&place.path("w.toml"), Overrides { seed: None, replicates: Some(20) }).expect("it is valid");
     let out = place.path("old");
-    let how = How { mode: folkmoot::folder::Mode::Resume, ..How::plainly("folkmoot sweep w.toml", &out) };
+    let how = RunOptions { mode: folkmoot::folder::Mode::Resume, ..RunOptions::new("folkmoot sweep w.toml", &out) };
     let request = SweepRequest { plan: &plan, shard: None, parts: None, how };
     let (stop, mut seen) = (AtomicBool::new(false), 0);
     let stopped = sweep(&request, &stop, &mut |_| {

@@ -4,7 +4,7 @@ use crate::attack::{PLAIN, edited};
 use crate::cli::{Place, code, stderr, stdout};
 use folkmoot::folder::{Checkpoint, Subject};
 use folkmoot::scenario::AdversaryFile;
-use folkmoot::stress::{Episode, Goal, Halt, Lab, Terms, holes, holes_with_preview};
+use folkmoot::stress::{Episode, Goal, Halt, PlanEvaluator, SearchOptions, find_attacks, holes_with_preview};
 use serde_json::{Value, json};
 use std::fs;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -46,12 +46,13 @@ fn mean(of: &Value) -> f64 {
 #[ignore = "slow: `.ci/run full` runs it"]
 fn a_long_search_shows_a_first_attack_and_finds_what_it_would_without() {
     let scenario = &edited(PLAIN, &INATTENTIVE);
-    let (stop, terms) = (AtomicBool::new(false), &Terms { runs: 10_000, replicates: 20, ..Terms::usual(scenario) });
-    let lab = || Lab::new(scenario, 2, &stop, &|_| ()).expect("there is room");
+    let (stop, terms) =
+        (AtomicBool::new(false), &SearchOptions { runs: 10_000, replicates: 20, ..SearchOptions::usual(scenario) });
+    let lab = || PlanEvaluator::new(scenario, 2, &stop, &|_| ()).expect("there is room");
     let first_gain = std::cell::Cell::new(None);
     let shown = holes_with_preview(&mut lab(), scenario, terms, Some(&|attack| first_gain.set(Some(attack.gain.mean))));
     assert!(first_gain.get() > Some(0.5), "{first_gain:?}");
-    assert_eq!(json!(shown.expect("it ends")), json!(holes(&mut lab(), scenario, terms).expect("it ends")));
+    assert_eq!(json!(shown.expect("it ends")), json!(find_attacks(&mut lab(), scenario, terms).expect("it ends")));
 }
 
 #[test]
@@ -127,14 +128,18 @@ fn one_member_who_may_veto_can_stop_and_turn_everything() {
 #[test]
 fn an_interrupted_search_ends_the_same_without_running_anything_twice() {
     let (scenario, place) = (edited(PLAIN, &INATTENTIVE), Place::new());
-    let terms = Terms { runs: 600, replicates: 30, ..Terms::usual(&scenario) };
+    let terms = SearchOptions { runs: 600, replicates: 30, ..SearchOptions::usual(&scenario) };
     let search = |folder: &str, most: u64| {
         let subject = Subject { file: "journal", noun: "search", head: "plain".to_owned() };
         let (mut journal, earlier) = Checkpoint::open(&place.path(folder), &subject, true, |_, _| true)?;
         let stop = AtomicBool::new(false);
         let progress = |runs| stop.store(runs > most, Ordering::Relaxed);
-        holes(&mut Lab::new(&scenario, 2, &stop, &progress)?.with_journal(&mut journal, earlier), &scenario, &terms)
-            .map(|found| json!(found))
+        find_attacks(
+            &mut PlanEvaluator::new(&scenario, 2, &stop, &progress)?.with_journal(&mut journal, earlier),
+            &scenario,
+            &terms,
+        )
+        .map(|found| json!(found))
     };
     assert!(matches!(search("parts", 300), Err(Halt::Interruption)));
     assert_eq!(search("parts", u64::MAX).expect("it goes on"), search("whole", u64::MAX).expect("it ends"));
@@ -282,7 +287,7 @@ fn a_run_that_ends_early_misses_nothing_that_controls_do_later() {
     for edits in controls {
         let (scenario, stop) = (edited(PLAIN, &[&common[..], edits].concat()), AtomicBool::new(false));
         let (plan, mut lab) =
-            (AdversaryFile::of(&scenario.resolved), Lab::new(&scenario, 1, &stop, &|_| ()).expect("there is room"));
+            (AdversaryFile::of(&scenario.resolved), PlanEvaluator::new(&scenario, 1, &stop, &|_| ()).expect("there is room"));
         let [short, whole] =
             [Goal::Money, Goal::Control].map(|goal| lab.run(&scenario, goal, &[Some(&plan)], 0..30).expect("it ends").concat());
         let whole: Vec<Episode> = whole.into_iter().map(|run| Episode { good: [0; 2], turned: [0; 2], ..run }).collect();

@@ -2,7 +2,7 @@
 
 use crate::attack::edited;
 use folkmoot::scenario::Scenario;
-use folkmoot::stress::{Attack, Holes, Lab, Terms, bounds, holes, remedies};
+use folkmoot::stress::{Attack, PlanEvaluator, SearchOptions, Vulnerabilities, bounds, find_attacks, remedies};
 use std::sync::atomic::AtomicBool;
 
 const AMENDABLE: &str = include_str!("../../scenarios/parts/amend_then_steal.toml");
@@ -14,10 +14,10 @@ fn unattacked(text: &str, edits: &[(&str, &str)]) -> Scenario {
     edited(text, &[&[("adversary", "none"), ("captured", "none")], edits].concat())
 }
 
-fn search<T>(scenario: &Scenario, then: impl FnOnce(&mut Lab, &Terms, Holes) -> T) -> T {
-    let (stop, terms) = (AtomicBool::new(false), Terms { runs: 300, replicates: 20, ..Terms::usual(scenario) });
-    let mut lab = Lab::new(scenario, 2, &stop, &|_| ()).expect("it is small");
-    let found = holes(&mut lab, scenario, &terms).expect("nothing interrupts it");
+fn search<T>(scenario: &Scenario, then: impl FnOnce(&mut PlanEvaluator, &SearchOptions, Vulnerabilities) -> T) -> T {
+    let (stop, terms) = (AtomicBool::new(false), SearchOptions { runs: 300, replicates: 20, ..SearchOptions::usual(scenario) });
+    let mut lab = PlanEvaluator::new(scenario, 2, &stop, &|_| ()).expect("it is small");
+    let found = find_attacks(&mut lab, scenario, &terms).expect("nothing interrupts it");
     then(&mut lab, &terms, found)
 }
 

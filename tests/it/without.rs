@@ -2,7 +2,7 @@
 
 use crate::cli::{Place, assert_same, code, refused, stderr, stdout};
 use expect_test::expect;
-use folkmoot::experiment::{Conclusion, How, Progress, RunRequest, conduct};
+use folkmoot::experiment::{Conclusion, Progress, RunOptions, RunRequest, run_scenario};
 use folkmoot::scenario::Scenario;
 use serde_json::Value;
 use std::fs;
@@ -117,10 +117,10 @@ fn runs_without_the_rule_go_on_where_they_were_stopped() {
     let scenario = Scenario::load(place.path("small.toml")).unwrap_or_else(|problems| panic!("{problems}"));
     // More than may run ahead of what is kept.
     let (stop, out) = (AtomicBool::new(false), place.path("cut"));
-    let how = How::plainly("folkmoot run small.toml --seed 7 --replicates 150", &out);
+    let how = RunOptions::new("folkmoot run small.toml --seed 7 --replicates 150", &out);
     let request = RunRequest { scenario: &scenario, replicates: 150, how };
     let mut seen = 0;
-    let ended = conduct(&request, &stop, &mut |progress| {
+    let ended = run_scenario(&request, &stop, &mut |progress| {
         seen += u64::from(matches!(progress, Progress::Without));
         stop.store(seen >= 5, Ordering::Relaxed);
     });

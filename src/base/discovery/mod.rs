@@ -32,5 +32,13 @@ pub use box_selection::Criterion;
 pub use cases::{CaseCount, Cases, Input, InputValues};
 pub use permutation_tests::{Restriction, SEARCHES, restrictions};
 pub use prim_search::{DeadEnd, Discovery, FinalBox, Holdout, Search, discover};
-pub use trajectory::{Patience, Step, trajectory};
-pub use tree::{Growth, Node, Parting, tree};
+pub use trajectory::{PeelOptions, Step, trajectory};
+pub use tree::{Growth, Node, Split, tree};
+
+#[deprecated(note = "renamed to `PeelOptions`")]
+#[doc(hidden)]
+pub type Patience = PeelOptions;
+
+#[deprecated(note = "renamed to `Split`")]
+#[doc(hidden)]
+pub type Parting = Split;

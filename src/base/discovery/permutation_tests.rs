@@ -4,7 +4,7 @@ use super::bounds::Bounds;
 use super::box_selection::excess;
 use super::cases::{CaseCount, Cases};
 use super::sorted_inputs::SortedInputs;
-use super::trajectory::{Patience, Step, peel_and_paste};
+use super::trajectory::{PeelOptions, Step, peel_and_paste};
 use crate::dice::Dice;
 use crate::theory::binomial;
 use rayon::prelude::*;
@@ -68,7 +68,7 @@ pub fn share(shuffles: u64, comes_up: impl Fn(u64) -> bool + Sync) -> f64 {
 
 /// The share of shuffles of what came out of the open points in which a search finds a box that stands out as much as the best of these
 /// steps: whether there is a box at all.
-pub fn search_p(cases: &Cases, order: &SortedInputs, open: &[bool], patience: Patience, (steps, seed): (&[Step], u64)) -> f64 {
+pub fn search_p(cases: &Cases, order: &SortedInputs, open: &[bool], patience: PeelOptions, (steps, seed): (&[Step], u64)) -> f64 {
     let most = |steps: &[Step]| steps.iter().map(|step| excess(step, &steps[0])).fold(0.0, f64::max);
     let seen = most(steps);
     if seen <= 0.0 {

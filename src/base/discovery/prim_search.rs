@@ -5,7 +5,7 @@ use super::box_selection::{Criterion, choose};
 use super::cases::{CaseCount, Cases, order_of};
 use super::permutation_tests::{Restriction, restrictions, search_p};
 use super::sorted_inputs::SortedInputs;
-use super::trajectory::{Patience, Step, Totals, peel_and_paste};
+use super::trajectory::{PeelOptions, Step, Totals, peel_and_paste};
 use crate::dice::Dice;
 use crate::stats::{Interval, jackknife, proportion};
 use std::collections::BTreeMap;
@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Search {
     /// How patiently.
-    pub patience: Patience,
+    pub patience: PeelOptions,
     /// Which box of a trajectory to take.
     pub wanted: Criterion,
     /// Boxes at most.
@@ -190,7 +190,7 @@ mod tests {
     use crate::stats::Crossing;
 
     const SEARCH: Search = Search {
-        patience: Patience { alpha: 0.05, least: 0.05 },
+        patience: PeelOptions { alpha: 0.05, least: 0.05 },
         wanted: Criterion::Balance,
         most: 3,
         held_back: 0.3,

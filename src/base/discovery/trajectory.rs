@@ -7,7 +7,7 @@ use super::sorted_inputs::SortedInputs;
 
 /// How patiently a box is peeled.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Patience {
+pub struct PeelOptions {
     /// The share of runs in the box that one step takes off, or puts back: 0 to 0.5.
     pub alpha: f64,
     /// No box holds a smaller share of all runs: 0 to 1.
@@ -30,12 +30,12 @@ pub struct Step {
 }
 
 /// All boxes from the first, which holds everything that is `open`, to the last.
-pub fn trajectory(cases: &Cases, open: &[bool], patience: Patience) -> Vec<Step> {
+pub fn trajectory(cases: &Cases, open: &[bool], patience: PeelOptions) -> Vec<Step> {
     peel_and_paste(cases, &SortedInputs::new(cases), open, patience)
 }
 
 /// The same with numbers that are in order already.
-pub fn peel_and_paste(cases: &Cases, order: &SortedInputs, open: &[bool], patience: Patience) -> Vec<Step> {
+pub fn peel_and_paste(cases: &Cases, order: &SortedInputs, open: &[bool], patience: PeelOptions) -> Vec<Step> {
     let ground = PeelContext { cases, order, open, share: patience.alpha };
     let whole = Totals::new(cases, open);
     let mut inside = open.to_vec();
@@ -109,7 +109,7 @@ mod tests {
     use super::*;
     use crate::stats::Crossing;
 
-    const PATIENCE: Patience = Patience { alpha: 0.05, least: 0.05 };
+    const PATIENCE: PeelOptions = PeelOptions { alpha: 0.05, least: 0.05 };
 
     /// These points with so many runs each: all of them are cases where the number is low, but for every fifth point.
     fn rows(points: &[usize], runs: Vec<u64>) -> Cases {

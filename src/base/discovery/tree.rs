@@ -17,12 +17,12 @@ pub struct Node {
     /// What lies here.
     pub tally: CaseCount,
     /// How the ways part; `None` for a leaf.
-    pub parting: Option<Box<Parting>>,
+    pub parting: Option<Box<Split>>,
 }
 
 /// Two ways on.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Parting {
+pub struct Split {
     /// Number of the input that decides.
     pub input: usize,
     /// The limit of each way.
@@ -87,7 +87,7 @@ impl TreeBuilder<'_> {
             self.grow_node(&there, depth - 1, place.nth(which as u64))
         };
         let ways = [way(0), way(1)];
-        Node { tally, parting: Some(Box::new(Parting { input: cut.input_index, limits: cut.branch_limits, ways, p })) }
+        Node { tally, parting: Some(Box::new(Split { input: cut.input_index, limits: cut.branch_limits, ways, p })) }
     }
 
     /// The parting that leaves both ways purest; of equals the first.

@@ -3,7 +3,7 @@
 use super::run_options::FolderArgs;
 use super::{Failure, messages, sweep::execution};
 use crate::experiment::sweep::{Parts, SweepRequest};
-use crate::plan::{Instead, Plan};
+use crate::plan::{Overrides, Plan};
 use std::path::PathBuf;
 use std::process::ExitCode;
 
@@ -43,7 +43,7 @@ pub struct Args {
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let parts = Parts::gather(&args.folders)?;
     let (manifest, is_current) = (parts.manifest(), parts.manifest().is_current_model());
-    let mut plan = match Plan::load(&parts.experiment(), Instead::default()) {
+    let mut plan = match Plan::load(&parts.experiment(), Overrides::default()) {
         Err(_) if !is_current => return Err(manifest.model_mismatch(parts.folder(0), "merge these shards").into()),
         plan => plan?,
     };

@@ -2,7 +2,7 @@
 
 use super::command_line::Line;
 use super::{Failure, Output, messages, result_folders};
-use crate::folder::{Kind, leave, refuse_results};
+use crate::folder::{Kind, refuse_results, write_outputs};
 use crate::report::{PlotReport, SkippedPlot, plot_data, rule_set_plots};
 use crate::tables::Tables;
 use std::path::{Path, PathBuf};
@@ -120,7 +120,7 @@ fn compare_folders(args: &Args, out: &Path) -> Result<ExitCode, Failure> {
         report.titles.push(drawing.title());
         files.extend(result_folders::plot_files(&format!("plots/{stem}"), Ok(drawing)));
     }
-    let delivery = leave(out, &files, true)?;
+    let delivery = write_outputs(out, &files, true)?;
     result_folders::report_set_aside(&delivery.aside);
     report.written = delivery.written.iter().map(|path| path.display().to_string()).collect();
     Output::new(args.json, || report.titles.join("\n") + "\n", || &report).print()?;

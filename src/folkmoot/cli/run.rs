@@ -5,7 +5,7 @@ use super::progress::Bar;
 use super::run_options::{self, STOP, WorkArgs};
 use super::scenario::{self, EditOptions};
 use super::{EXIT_CODES, Failure, Output, run_summary, run_text};
-use crate::experiment::{BESIDE, Conclusion, RunRequest, conduct};
+use crate::experiment::{BESIDE, Conclusion, RunRequest, run_scenario};
 use crate::report::RunReport;
 use crate::runs::Identity;
 use crate::scenario::{MOST_RUNS, Scenario};
@@ -87,7 +87,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     run_options::install_handlers();
     let n_repeats = u64::from(!scenario.without.is_empty()) + u64::from(scenario.studies_rule_under_attack());
     let mut bar = Bar::new(replicates + n_repeats * replicates.min(BESIDE));
-    let ended = conduct(&request, &STOP, &mut |progress| bar.update(progress));
+    let ended = run_scenario(&request, &STOP, &mut |progress| bar.update(progress));
     bar.end(|_| Identity::of(&scenario.resolved).point, &out);
     let (finished, already) = match ended? {
         Conclusion::Finished(finished) => (finished, false),

@@ -8,7 +8,7 @@ use crate::export::{Drawing, Head, RuleSetSummary};
 use crate::folder::Kind;
 use crate::metrics::{BEGAN_DAY_OF, Milestone};
 use crate::stats::quantile;
-use crate::tables::{Column, Levels, Question, Settings, Standing, Tables, answer, course, scale, standings};
+use crate::tables::{Column, Levels, Question, Settings, Standing, Tables, course, scale, standings, summarise_metric};
 use serde::Serialize;
 use std::path::Path;
 
@@ -183,7 +183,7 @@ fn timelines(tables: &Tables, settings: &Settings) -> Result<Vec<Vec<Milestone>>
 
 fn metric_response(tables: &Tables, settings: &Settings, metric: usize, values: &[Option<f64>]) -> Response {
     let sampled = settings.len() > SAMPLED;
-    let sights = answer(tables, settings, metric, values, Question { baseline: 0, zone: 0.0 }).sights;
+    let sights = summarise_metric(tables, settings, metric, values, Question { baseline: 0, zone: 0.0 }).sights;
     let kept = if settings.len() > MAX_ECDF_SETTINGS { 0 } else { settings.len() };
     Response {
         measure: tables.metrics[metric].clone(),

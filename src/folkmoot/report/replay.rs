@@ -3,7 +3,7 @@
 use super::command_line::Line;
 use crate::error::{Error, refusal};
 use crate::experiment::origin::{Origin, each_line};
-use crate::experiment::verify::{Again, Agreement, RowCheck, header};
+use crate::experiment::verify::{Agreement, RowCheck, RowVerifier, header};
 use crate::folder::{Manifest, RUNS, SHARDS};
 use serde::Serialize;
 use std::path::{Path, PathBuf};
@@ -44,7 +44,7 @@ impl ReplayReport {
     /// If the row belongs to no design point, or another model version wrote it and this build gives different values.
     pub fn new(origin: &Origin, row: &RowCheck, stop: &AtomicBool) -> Result<Option<Self>, Error> {
         let names = header(origin)?;
-        let rerun = locate_run(origin, row, stop)?.and_then(|_| Again::new(origin, &names, stop).make(row));
+        let rerun = locate_run(origin, row, stop)?.and_then(|_| RowVerifier::new(origin, &names, stop).make(row));
         Ok(rerun.map(|(run, agreement)| ReplayReport {
             run_id: run_id(&row.text).unwrap_or_default().to_owned(),
             folder: origin.folder.display().to_string(),
@@ -64,7 +64,7 @@ impl ReplayReport {
 /// version is rerun to check that its values are the same.
 pub(crate) fn locate_run(origin: &Origin, row: &RowCheck, stop: &AtomicBool) -> Result<Option<(usize, u64)>, Error> {
     let names = header(origin)?;
-    let mut again = Again::new(origin, &names, stop);
+    let mut again = RowVerifier::new(origin, &names, stop);
     if !origin.same_version() {
         match again.check(row) {
             Some(Agreement::Same) => {}

@@ -46,7 +46,7 @@ pub struct RunReport<'a> {
 }
 
 impl<'a> RunReport<'a> {
-    /// Reports the results that [`conduct`](crate::experiment::conduct) returned for a scenario.
+    /// Reports the results that [`run_scenario`](crate::experiment::run_scenario) returned for a scenario.
     pub fn new(scenario: &'a Scenario, results: &'a RunResults) -> Self {
         let summary = |id: &str| results.findings.iter().find(|finding| finding.metric.id == id)?.summary;
         let first_days = |id: &str| summary(id).map(|days| (days.n, [days.q05, days.q50, days.q95]));

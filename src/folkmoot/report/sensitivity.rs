@@ -4,7 +4,7 @@ use super::number_format::{difference_suffix, value};
 use super::{evidence::missing_values_warning, json};
 use crate::experiment::sensitivity::{Dependence, Sensitivity};
 use crate::metrics::Unit;
-use crate::plan::Way;
+use crate::plan::DesignKind;
 use crate::stats::sensitivity::{Estimate, Measure};
 use crate::story::words::list;
 use serde::{Serialize, Serializer};
@@ -18,9 +18,9 @@ impl Serialize for SensitivityReport<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let Sensitivity { swept, way, findings, left_out, .. } = self.0;
         let design = match way {
-            Way::Walks(_) => "morris",
-            Way::Blocks => "saltelli",
-            Way::Given => "given",
+            DesignKind::Walks(_) => "morris",
+            DesignKind::Blocks => "saltelli",
+            DesignKind::Given => "given",
         };
         let object = json!({
             "design": design,

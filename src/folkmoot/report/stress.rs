@@ -2,7 +2,7 @@
 
 use crate::runs::MODEL_VERSION;
 use crate::scenario::Scenario;
-use crate::stress::{self, Gate, Halt, Holes, Lab, Remedies, Ruling, StageBound, Terms};
+use crate::stress::{self, Gate, Halt, PlanEvaluator, Remedies, Ruling, SearchOptions, StageBound, Vulnerabilities};
 use serde::Serialize;
 
 /// The settings of a stress test and its findings, which are [`Attacks`] or [`Limits`].
@@ -16,7 +16,7 @@ pub struct StressReport<F> {
     /// The model version of this build.
     pub model_version: &'static str,
     /// The adversary's goal and means, and the size of the search.
-    pub terms: Terms,
+    pub terms: SearchOptions,
     /// Number of runs in total.
     pub runs: u64,
     /// What the search found.
@@ -28,7 +28,7 @@ pub struct StressReport<F> {
 #[derive(Serialize)]
 pub struct Attacks {
     /// The attacks found.
-    pub attacks: Holes,
+    pub attacks: Vulnerabilities,
     /// The cost of buying each stage outright.
     pub bounds: Vec<StageBound>,
     /// The rule changes that help most; `None` if none were tested.
@@ -49,23 +49,23 @@ pub struct Limits {
 /// # Errors
 /// If `lab` is stopped or fails.
 pub fn search(
-    lab: &mut Lab,
+    lab: &mut PlanEvaluator,
     scenario: &Scenario,
-    terms: &Terms,
+    terms: &SearchOptions,
     test_changes: bool,
-    on_attacks: impl FnOnce(&Holes, u64),
+    on_attacks: impl FnOnce(&Vulnerabilities, u64),
 ) -> Result<StressReport<Attacks>, Halt> {
     search_with_preview(lab, scenario, terms, test_changes, None, on_attacks)
 }
 
 /// As [`search`]; a long search also shows `preview` a first attack.
 pub(crate) fn search_with_preview(
-    lab: &mut Lab,
+    lab: &mut PlanEvaluator,
     scenario: &Scenario,
-    terms: &Terms,
+    terms: &SearchOptions,
     test_changes: bool,
     preview: Option<&dyn Fn(&stress::Attack)>,
-    on_attacks: impl FnOnce(&Holes, u64),
+    on_attacks: impl FnOnce(&Vulnerabilities, u64),
 ) -> Result<StressReport<Attacks>, Halt> {
     let attacks = stress::holes_with_preview(lab, scenario, terms, preview)?;
     on_attacks(&attacks, lab.n_runs());
@@ -77,11 +77,16 @@ pub(crate) fn search_with_preview(
 ///
 /// # Errors
 /// If `lab` is stopped or fails.
-pub fn check_limits(lab: &mut Lab, scenario: &Scenario, terms: &Terms, gate: &Gate) -> Result<StressReport<Limits>, Halt> {
+pub fn check_limits(
+    lab: &mut PlanEvaluator,
+    scenario: &Scenario,
+    terms: &SearchOptions,
+    gate: &Gate,
+) -> Result<StressReport<Limits>, Halt> {
     let limits = gate.limits.iter().map(|limit| limit.check(lab, scenario, terms)).collect::<Result<_, _>>()?;
     Ok(build_report(lab.n_runs(), scenario, terms.clone(), Limits { limits }))
 }
 
-fn build_report<F>(runs: u64, scenario: &Scenario, terms: Terms, findings: F) -> StressReport<F> {
+fn build_report<F>(runs: u64, scenario: &Scenario, terms: SearchOptions, findings: F) -> StressReport<F> {
     StressReport { scenario: scenario.name.clone(), seed: scenario.seed, model_version: MODEL_VERSION, terms, runs, findings }
 }

@@ -5,7 +5,7 @@ use super::json::{self, merge};
 use super::{invalid, selection};
 use crate::error::Error;
 use crate::scenario::quantity;
-use crate::tables::{Answer, Question, Settings, Tables, answer};
+use crate::tables::{Answer, Question, Settings, Tables, summarise_metric};
 use serde::{Serialize, Serializer};
 use serde_json::{Map, Value, json};
 
@@ -61,7 +61,7 @@ pub(crate) fn summarize_metrics(
     question: Question,
 ) -> Result<Vec<Answer>, Error> {
     let mut answers = Vec::new();
-    let mut push = |metric, values: &[Option<f64>]| answers.push(answer(tables, settings, metric, values, question));
+    let mut push = |metric, values: &[Option<f64>]| answers.push(summarise_metric(tables, settings, metric, values, question));
     if metrics.iter().copied().eq(0..tables.metrics.len()) {
         tables.each_metric(push)?;
     } else {

@@ -1,7 +1,7 @@
 //! Measures the effect of the rule under study: repeats a result folder's runs without it, using common random numbers, and
 //! writes the differences as a table.
 
-use super::compare::{Changes, Comparison, Contest, Heat, compare_columns, contrasts};
+use super::compare::{Changes, CompareRequest, Comparison, PairedReplicate, compare_columns, contrasts};
 use super::execution::{Progress, RunContext, RunRequest};
 use crate::error::{Error, refusal};
 use crate::folder::{Folder, Rows, WITHOUT};
@@ -50,12 +50,12 @@ pub(super) fn run_counterfactual(
     let metrics: Vec<String> = plain.map(|column| column.id.clone()).collect();
     let scenarios = [other.clone(), request.scenario.clone()];
     let replicates = request.replicates.min(BESIDE);
-    let contest = Contest { scenarios: &scenarios, metrics: &metrics, replicates, threads: request.how.threads };
+    let contest = CompareRequest { scenarios: &scenarios, metrics: &metrics, replicates, threads: request.how.threads };
     let ids = contest.kept_metrics();
     let (mut kept, before) = contest.checkpoint(folder.path(), true)?;
     // By metric, with NaN for no value. The runs with the rule stay on disk, and their place in the checkpoint stays empty.
     let mut without: Vec<Vec<f64>> = metrics.iter().map(|_| Vec::with_capacity(replicates as usize)).collect();
-    let mut take_in = |round: &Heat| {
+    let mut take_in = |round: &PairedReplicate| {
         (watch.report)(Progress::Without);
         without.iter_mut().zip(&round.runs[0].1).for_each(|(values, value)| values.push(value.unwrap_or(f64::NAN)));
     };
@@ -66,7 +66,7 @@ pub(super) fn run_counterfactual(
         move |replicate| {
             let run = worker.run(replicate)?;
             let runs = vec![(run.status, run.metrics), (Status::Ok, vec![None; ids.len()])];
-            Some(Heat { replicate, runs, changes: vec![Changes::default()] })
+            Some(PairedReplicate { replicate, runs, changes: vec![Changes::default()] })
         }
     };
     if first + in_order(first..replicates, watch.pool, worker, |round| kept.keep(&round).map(|()| take_in(&round)))? < replicates

@@ -1,8 +1,8 @@
 //! The options and steps that every experiment with a result folder shares: single scenarios, sweeps and merges.
 
-use super::worker_cache::Bench;
+use super::worker_cache::WorkerCache;
 use crate::error::Error;
-use crate::folder::{Counts, Earlier, Entry, Folder, Format, Manifest, Mode, Rows, State};
+use crate::folder::{Counts, Entry, ExistingRows, Folder, Format, Manifest, Mode, Rows, State};
 use crate::plan::Schedule;
 use crate::plots::Plots;
 use crate::runs::variants::{Halt, unless_interrupted};
@@ -12,9 +12,9 @@ use std::path::{Path, PathBuf};
 use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
-/// Options for running an experiment and writing its result folder. Start from [`How::plainly`].
+/// Options for running an experiment and writing its result folder. Start from [`RunOptions::new`].
 #[derive(Clone, Copy)]
-pub struct How<'a> {
+pub struct RunOptions<'a> {
     /// The command line that reproduces the results, without threads and folder; it is recorded in the manifest.
     pub command: &'a str,
     /// Number of threads; it does not affect the results.
@@ -35,22 +35,28 @@ pub struct How<'a> {
     pub plots: Plots,
 }
 
-impl<'a> How<'a> {
+impl<'a> RunOptions<'a> {
     /// Returns the default options: one thread, CSV tables, all plots, and a folder that holds no results yet.
-    pub fn plainly(command: &'a str, out: &'a Path) -> How<'a> {
+    pub fn new(command: &'a str, out: &'a Path) -> RunOptions<'a> {
         let (order, format, mode) = (Order::Plan, Format::Csv, Mode::Fresh);
-        How { command, threads: 1, order, limit: None, out, format, raw: false, mode, plots: Plots::All }
+        RunOptions { command, threads: 1, order, limit: None, out, format, raw: false, mode, plots: Plots::All }
+    }
+
+    #[deprecated(note = "renamed to `new`")]
+    #[doc(hidden)]
+    pub fn plainly(command: &'a str, out: &'a Path) -> RunOptions<'a> {
+        RunOptions::new(command, out)
     }
 }
 
-/// The input of [`conduct`](super::conduct): a scenario, the number of replicates, and where to write the results.
+/// The input of [`run_scenario`](super::run_scenario): a scenario, the number of replicates, and where to write the results.
 pub struct RunRequest<'a> {
     /// Scenario, seed included.
     pub scenario: &'a Scenario,
     /// Number of replicates.
     pub replicates: u64,
     /// Threads, result folder and formats.
-    pub how: How<'a>,
+    pub how: RunOptions<'a>,
 }
 
 /// A progress report of a running experiment.
@@ -88,7 +94,7 @@ pub type RowWriter<'w, 'p> = (&'w mut Rows, &'w mut Schedule<'p>);
 /// Simulates the runs that are missing and are not among the `earlier` ones, with a time limit for each.
 pub fn run_all(
     limit: Option<Duration>,
-    earlier: &Earlier,
+    earlier: &ExistingRows,
     (rows, schedule): RowWriter,
     watch: &mut RunContext,
 ) -> Result<(), Halt> {
@@ -96,7 +102,7 @@ pub fn run_all(
     loop {
         let (round, done) = (schedule.round().clone(), schedule.done());
         let bench = || {
-            let (mut bench, mut found) = (Bench::new(plan, limit, watch.stop), earlier.reader(&layout));
+            let (mut bench, mut found) = (WorkerCache::new(plan, limit, watch.stop), earlier.reader(&layout));
             let (round, layout) = (&round, &layout);
             move |at: u64| {
                 let job = round.job(at);

@@ -26,7 +26,15 @@ pub mod verify;
 mod worker_cache;
 
 pub use counterfactual::{BESIDE, counterfactual};
-pub use execution::{Conclusion, How, Progress, RunRequest};
+pub use execution::{Conclusion, Progress, RunOptions, RunRequest};
 pub use power_balance::measure_power;
 pub use recovery::{Recovery, RecoveryStatus};
-pub use runner::{RunResults, conduct};
+pub use runner::{RunResults, run_scenario};
+
+#[deprecated(note = "renamed to `RunOptions`")]
+#[doc(hidden)]
+pub type How<'a> = RunOptions<'a>;
+
+#[allow(deprecated, reason = "the old name stays available")]
+#[doc(hidden)]
+pub use runner::conduct;

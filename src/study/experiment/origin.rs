@@ -6,7 +6,7 @@ use super::stored;
 use crate::error::{Error, refusal};
 use crate::final_tables::sweep;
 use crate::folder::{Layout, Manifest};
-use crate::plan::{EXPERIMENT, Instead, Plan, SCENARIO};
+use crate::plan::{EXPERIMENT, Overrides, Plan, SCENARIO};
 use folkmoot_model::scenario::{Problems, Scenario};
 use std::path::{Path, PathBuf};
 
@@ -81,7 +81,7 @@ impl Origin {
 /// Reads the plan from the folder's copies of its inputs.
 fn load_stored_plan(folder: &Path, manifest: &Manifest) -> Result<Plan, Problems> {
     if manifest.sweep.is_some() {
-        let plan = Plan::load(&folder.join(EXPERIMENT), Instead::default())?;
+        let plan = Plan::load(&folder.join(EXPERIMENT), Overrides::default())?;
         let shares_defaults = manifest.value_unit.is_some() || plan.hash == manifest.scenario_hash;
         return if shares_defaults { Ok(plan) } else { Plan::load_with_defaults_per_point(&folder.join(EXPERIMENT)) };
     }

@@ -2,7 +2,7 @@
 
 use super::compare::differences;
 use super::counterfactual::{counterfactual, run_counterfactual};
-use super::execution::{Conclusion, How, Progress, RowWriter, RunContext, RunRequest, conclude, run_all};
+use super::execution::{Conclusion, Progress, RowWriter, RunContext, RunOptions, RunRequest, conclude, run_all};
 use super::honest_effect;
 use super::recovery::{self, Recovery};
 use super::stored;
@@ -10,7 +10,7 @@ use crate::error::Error;
 use crate::final_tables::{finish, sweep};
 use crate::folder::columns::run_columns_csv;
 use crate::folder::{
-    Axes, Claim, Counts, Earlier, Finding, Folder, Manifest, Rows, add_parquet, forms, read_back, refuse_format,
+    Axes, Claim, Counts, ExistingRows, Finding, Folder, Manifest, Rows, add_parquet, forms, read_back, refuse_format,
     refuse_missing_raw, refuse_more, stages, write_parquet,
 };
 use crate::plan::{Plan, SCENARIO, Schedule};
@@ -21,7 +21,7 @@ use folkmoot_model::metrics::StageTotals;
 use folkmoot_model::scenario::Scenario;
 use std::sync::atomic::AtomicBool;
 
-/// The result of [`conduct`]: a summary of each metric over the replicates.
+/// The result of [`run_scenario`]: a summary of each metric over the replicates.
 pub struct RunResults {
     /// Runs by status.
     pub runs: Counts,
@@ -45,7 +45,7 @@ pub struct RunResults {
 ///
 /// # Errors
 /// When the folder holds other results, is in use or cannot be written.
-pub fn conduct(
+pub fn run_scenario(
     request: &RunRequest,
     stop: &AtomicBool,
     watch: &mut dyn FnMut(Progress),
@@ -89,7 +89,7 @@ pub fn conduct(
             return results(&folder, runs, (findings, None)).map(Conclusion::Already);
         }
     };
-    let how = How { format: asked.0, raw: asked.1, ..how };
+    let how = RunOptions { format: asked.0, raw: asked.1, ..how };
     let request = &RunRequest { how, ..*request };
     let mut schedule = Schedule::new(&plan, None);
     // More than are asked for are refused, not cut off.
@@ -118,15 +118,25 @@ fn write_results(
     folder.write(SCENARIO, request.scenario.resolved.as_bytes())?;
     folder.write("columns.csv", &run_columns_csv(request.scenario, &schedule.plan().columns, how.raw))?;
     (watch.report)(Progress::There(rows.counts()));
-    run_all(how.limit, &Earlier::none(), (rows, schedule), watch)?;
+    run_all(how.limit, &ExistingRows::none(), (rows, schedule), watch)?;
     if let Some(other) = other {
         run_counterfactual(request, other, (folder, rows, &schedule.plan().columns), watch)?;
         honest_effect::measure(request, other, folder, watch)?;
         recovery::measure(request, other, folder, watch)?;
     }
     let (plan, threads) = (schedule.plan(), watch.pool.threads());
-    let ending = sweep::Ending { folder, plan, command: how.command, threads, raw: how.raw, plots: how.plots };
+    let ending = sweep::FinishedSweep { folder, plan, command: how.command, threads, raw: how.raw, plots: how.plots };
     let findings = finish(&ending, rows, schedule.order())?;
     write_parquet(folder, how.format, &Axes::new())?;
     Ok(findings)
+}
+
+#[deprecated(note = "renamed to `run_scenario`")]
+#[doc(hidden)]
+pub fn conduct(
+    request: &RunRequest,
+    stop: &AtomicBool,
+    watch: &mut dyn FnMut(Progress),
+) -> Result<Conclusion<RunResults>, Error> {
+    run_scenario(request, stop, watch)
 }

@@ -1,7 +1,7 @@
 //! Verifies a result folder: checks its files against the manifest's hashes and recomputes rows.
 
 use super::origin::{Origin, each_line};
-use super::sweep::Bench;
+use super::sweep::WorkerCache;
 use crate::error::Error;
 use crate::folder::RUNS;
 use crate::folder::table::cells;
@@ -89,11 +89,11 @@ pub fn verify(request: &VerifyRequest, stop: &AtomicBool) -> Result<Option<Verif
     let (rows, sample) = sample_rows(request)?;
     let (sample, names) = (&sample, &header);
     let worker = || {
-        let mut again = Again::new(origin, names, stop);
+        let mut again = RowVerifier::new(origin, names, stop);
         move |at: u64| again.check(&sample[at as usize])
     };
     let sampled = sample.len() as u64;
-    let found = Pool::start(request.threads, sampled, Bench::bytes(&origin.plan), stop)?.answers(sampled, worker);
+    let found = Pool::start(request.threads, sampled, WorkerCache::bytes(&origin.plan), stop)?.answers(sampled, worker);
     Ok(found.map(|found| {
         let left_out = found.iter().filter(|found| **found == Agreement::OutOfTime).count() as u64;
         let differing = found.into_iter().filter_map(|found| if let Agreement::Differs(how) = found { Some(how) } else { None });
@@ -145,16 +145,16 @@ pub enum Agreement {
 }
 
 /// Makes rows again and compares them.
-pub struct Again<'o> {
+pub struct RowVerifier<'o> {
     stored_inputs: &'o Origin,
     column_names: &'o [String],
-    worker_cache: Bench<'o>,
+    worker_cache: WorkerCache<'o>,
 }
 
-impl<'o> Again<'o> {
+impl<'o> RowVerifier<'o> {
     /// For one thread; `names` are those of the table's columns.
-    pub fn new(origin: &'o Origin, names: &'o [String], stop: &'o AtomicBool) -> Again<'o> {
-        Again { stored_inputs: origin, column_names: names, worker_cache: Bench::new(&origin.plan, None, stop) }
+    pub fn new(origin: &'o Origin, names: &'o [String], stop: &'o AtomicBool) -> RowVerifier<'o> {
+        RowVerifier { stored_inputs: origin, column_names: names, worker_cache: WorkerCache::new(&origin.plan, None, stop) }
     }
 
     /// The point and the replicate of a row; `None` if the experiment has no such run.
@@ -214,3 +214,7 @@ impl<'o> Again<'o> {
 fn has_timed_out(row: &RowCheck) -> bool {
     cells(&row.text).get(3).is_some_and(|status| status == Status::TimedOut.word())
 }
+
+#[deprecated(note = "renamed to `RowVerifier`")]
+#[doc(hidden)]
+pub type Again<'a> = RowVerifier<'a>;

@@ -11,7 +11,7 @@ const MAX_WORKERS: usize = 64;
 const MAX_CACHE_BYTES: f64 = 100e6;
 
 /// A worker for each point that the thread met lately.
-pub struct Bench<'p> {
+pub struct WorkerCache<'p> {
     plan: &'p Plan,
     stop: &'p AtomicBool,
     run_time_limit: Option<Duration>,
@@ -20,10 +20,10 @@ pub struct Bench<'p> {
     used_bytes: f64,
 }
 
-impl<'p> Bench<'p> {
+impl<'p> WorkerCache<'p> {
     /// A bench that gives the run at hand up when `stop` turns true, and each that takes longer than `limit`.
-    pub fn new(plan: &'p Plan, limit: Option<Duration>, stop: &'p AtomicBool) -> Bench<'p> {
-        Bench { plan, stop, run_time_limit: limit, workers_by_point: BTreeMap::new(), used_bytes: 0.0 }
+    pub fn new(plan: &'p Plan, limit: Option<Duration>, stop: &'p AtomicBool) -> WorkerCache<'p> {
+        WorkerCache { plan, stop, run_time_limit: limit, workers_by_point: BTreeMap::new(), used_bytes: 0.0 }
     }
 
     /// Bytes that a thread takes for the points of a plan, about.

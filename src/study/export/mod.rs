@@ -4,6 +4,10 @@ pub mod brief;
 
 pub use crate::final_tables::{answers, finish, sweep};
 pub use crate::plots::{
-    Bar, BarEnd, Beside, Chart, Dot, Drawing, Effect, Head, Influence, Peel, Picture, Plane, Plots, Ranking, RecountChart,
+    Bar, BarEnd, Chart, Dot, Drawing, Effect, Head, Influence, Peel, Picture, Plane, Plots, Ranking, RankingDetail, RecountChart,
     Region, RuleSetSummary, Side, Spot, Track, survey,
 };
+
+#[deprecated(note = "renamed to `RankingDetail`")]
+#[doc(hidden)]
+pub use RankingDetail as Beside;

@@ -1,6 +1,6 @@
 //! Builds the final tables and plots from the runs of one scenario.
 
-use super::sweep::{Ending, finish_raw, summarise_points};
+use super::sweep::{FinishedSweep, finish_raw, summarise_points};
 use crate::error::Error;
 use crate::folder::{Finding, Rows, STAGES, series, stages, summary};
 
@@ -10,8 +10,8 @@ use crate::folder::{Finding, Rows, STAGES, series, stages, summary};
 ///
 /// # Errors
 /// When the sidecar cannot be read or the disk refuses a table. Each file is then either as it was or whole.
-pub fn finish(ending: &Ending, rows: &Rows, order: &[u32]) -> Result<(Vec<Finding>, Option<Error>), Error> {
-    let Ending { folder, plan, command, threads, plots, .. } = *ending;
+pub fn finish(ending: &FinishedSweep, rows: &Rows, order: &[u32]) -> Result<(Vec<Finding>, Option<Error>), Error> {
+    let FinishedSweep { folder, plan, command, threads, plots, .. } = *ending;
     let told = summarise_points(plan, rows, order, threads)?;
     let answers = || plan.columns.iter().zip(&told.points[0]);
     let findings: Vec<Finding> = answers().map(|(column, answer)| answer.about(column)).collect();

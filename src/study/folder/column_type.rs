@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 /// What a column holds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Holds {
+pub enum ColumnType {
     /// Texts.
     Text,
     /// Whole numbers.
@@ -14,4 +14,4 @@ pub enum Holds {
 }
 
 /// The axes of a sweep, by what they hold; runs of one scenario have none.
-pub type Axes = BTreeMap<String, Holds>;
+pub type Axes = BTreeMap<String, ColumnType>;

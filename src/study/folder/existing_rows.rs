@@ -9,18 +9,18 @@ use std::io::{BufRead, BufReader, BufWriter, Seek, SeekFrom, Write};
 use std::path::{Path, PathBuf};
 
 /// Rows found in a file, by the hash of their run.
-pub struct Earlier {
+pub struct ExistingRows {
     path: Option<PathBuf>,
     /// Hash of a run and place of its line; sorted.
     offsets_by_run_hash: Vec<(u64, u64)>,
 }
 
-impl Earlier {
+impl ExistingRows {
     /// Finds the rows of a table that has this first line.
     ///
     /// # Errors
     /// When the file cannot be read or has other columns.
-    pub fn find(path: PathBuf, header: &str) -> Result<Earlier, Error> {
+    pub fn find(path: PathBuf, header: &str) -> Result<ExistingRows, Error> {
         let mut offsets_by_run_hash = Vec::new();
         let mut reader = BufReader::new(File::open(&path).map_err(Error::io("read", &path))?);
         let mut line = String::new();
@@ -38,12 +38,12 @@ impl Earlier {
             place += length;
         }
         offsets_by_run_hash.sort_unstable();
-        Ok(Earlier { path: Some(path), offsets_by_run_hash })
+        Ok(ExistingRows { path: Some(path), offsets_by_run_hash })
     }
 
     /// No rows at all.
-    pub fn none() -> Earlier {
-        Earlier { path: None, offsets_by_run_hash: Vec::new() }
+    pub fn none() -> ExistingRows {
+        ExistingRows { path: None, offsets_by_run_hash: Vec::new() }
     }
 
     /// A reader for one thread, of rows of this shape.
@@ -62,7 +62,7 @@ impl Earlier {
         let mut reader = BufReader::new(File::open(&rows).map_err(read())?);
         let mut line = String::new();
         reader.read_line(&mut line).map_err(read())?;
-        let before = if place.is_file() { Earlier::find(place.clone(), &line)? } else { Earlier::none() };
+        let before = if place.is_file() { ExistingRows::find(place.clone(), &line)? } else { ExistingRows::none() };
         atomic_write::replace_with(&place, |file| {
             let mut out = BufWriter::new(file);
             let write = || Error::io("write", &place);
@@ -84,7 +84,7 @@ impl Earlier {
         })
     }
 
-    /// The rows that [`Earlier::keep`] left in a folder, if it did.
+    /// The rows that [`ExistingRows::keep`] left in a folder, if it did.
     pub fn kept(folder: &Path) -> Option<PathBuf> {
         Some(folder.join(EARLIER)).filter(|path| path.is_file())
     }
@@ -104,7 +104,7 @@ fn parse_run_id(id: &str) -> Option<u64> {
 
 /// Reads rows back.
 pub struct Lookup<'e> {
-    existing_rows: &'e Earlier,
+    existing_rows: &'e ExistingRows,
     row_layout: &'e Layout,
     reader: Option<BufReader<File>>,
     line_buffer: String,

@@ -48,11 +48,11 @@ mod writer;
 pub use atomic_write::refuse_old;
 pub use checkpoint::{Checkpoint, Subject};
 pub use claim::{Claim, Folder, Mode, SHARDS, refuse_more};
-pub use column_type::{Axes, Holds};
+pub use column_type::{Axes, ColumnType};
 pub use columns::{
     OF_BOXES, OF_PEELING, column_names, columns, columns_of_sweep, direction, direction_of, range, unit, unit_of, when,
 };
-pub use existing_rows::{Earlier, Lookup};
+pub use existing_rows::{ExistingRows, Lookup};
 pub use file_names::{
     CHECKPOINT, COLUMNS, CONTRASTS, Kind, MANIFEST, POINTS, RAW, RUNS, SEED, SENSITIVITY, SERIES, SETTINGS, STAGES, SUMMARY,
     WITHOUT,
@@ -63,9 +63,9 @@ pub use layout::{Entries, Entry, Layout, Stem};
 pub use manifest::{BUILD, Build, Counts, FORMAT_VERSION, Manifest, Part, State, SweepNote};
 pub use number::cell;
 pub use raw::{header as raw_header, refuse_missing as refuse_missing_raw};
-pub use requested_outputs::{Delivery, WRITTEN, leave, refuse_results};
+pub use requested_outputs::{Delivery, WRITTEN, refuse_results, write_outputs};
 #[doc(hidden)]
-pub use requested_outputs::{Terms, leave_on, written_list};
+pub use requested_outputs::{Terms, write_outputs_on, written_list};
 pub use rows::Rows;
 pub use series::Date;
 pub use summary::{Finding, LEVEL, Statistics, known, read_back};
@@ -75,3 +75,15 @@ pub use table_format::{Format, add_parquet, axes_for, forms, refuse as refuse_fo
 pub use writer::write_new;
 #[doc(hidden)]
 pub use writer::{Existing, Writer, folder_and_name};
+
+#[deprecated(note = "renamed to `ColumnType`")]
+#[doc(hidden)]
+pub use ColumnType as Holds;
+
+#[deprecated(note = "renamed to `ExistingRows`")]
+#[doc(hidden)]
+pub type Earlier = ExistingRows;
+
+#[allow(deprecated, reason = "the old name stays available")]
+#[doc(hidden)]
+pub use requested_outputs::leave;

@@ -3,7 +3,7 @@
 //! # Why
 //! Numbers are not dictionary-encoded: nearly all are distinct, and abandoning a dictionary halfway is slower.
 
-use super::column_type::{Axes, Holds};
+use super::column_type::{Axes, ColumnType};
 use crate::error::Error;
 use ::parquet::basic::{Compression, LogicalType, Repetition, Type as Physical};
 use ::parquet::data_type::{ByteArray, ByteArrayType, DataType, DoubleType, Int64Type};
@@ -68,12 +68,12 @@ pub fn write(from: &Path, axes: &Axes, file: &mut File) -> Result<(), Error> {
 }
 
 /// What a column holds, by its name.
-fn column_type(name: &str, axes: &Axes) -> Holds {
+fn column_type(name: &str, axes: &Axes) -> ColumnType {
     match name {
         _ if axes.contains_key(name) => axes[name],
-        _ if TEXT_COLUMNS.contains(&name) => Holds::Text,
-        _ if INTEGER_COLUMNS.contains(&name) => Holds::Whole,
-        _ => Holds::Number,
+        _ if TEXT_COLUMNS.contains(&name) => ColumnType::Text,
+        _ if INTEGER_COLUMNS.contains(&name) => ColumnType::Whole,
+        _ => ColumnType::Number,
     }
 }
 
@@ -119,11 +119,11 @@ enum TypedValues {
 }
 
 impl ColumnBuffer {
-    fn new(holds: Holds) -> ColumnBuffer {
+    fn new(holds: ColumnType) -> ColumnBuffer {
         let values = match holds {
-            Holds::Text => TypedValues::Text(Vec::new()),
-            Holds::Whole => TypedValues::Whole(Vec::new()),
-            Holds::Number => TypedValues::Number(Vec::new()),
+            ColumnType::Text => TypedValues::Text(Vec::new()),
+            ColumnType::Whole => TypedValues::Whole(Vec::new()),
+            ColumnType::Number => TypedValues::Number(Vec::new()),
         };
         ColumnBuffer { definition_levels: Vec::new(), values }
     }
@@ -195,7 +195,7 @@ mod tests {
             text += &format!("{row:016x},{row},ok,\"{} h, or so\",{value}\n", row % 5);
         }
         std::fs::write(&table, &text).expect("it can be written");
-        let axes = Axes::from([("window".to_owned(), Holds::Text)]);
+        let axes = Axes::from([("window".to_owned(), ColumnType::Text)]);
         write(&table, &axes, &mut File::create(&copy).expect("it can be made")).unwrap_or_else(|error| panic!("{error}"));
         let reader = SerializedFileReader::new(File::open(&copy).expect("it is there")).expect("it is Parquet");
         assert!(reader.metadata().num_row_groups() > 1);

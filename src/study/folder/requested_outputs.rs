@@ -48,16 +48,16 @@ pub struct Terms<'t> {
 ///
 /// # Panics
 /// For a name that is not listed, beside results: `--force` would leave it behind.
-pub fn leave(path: &Path, files: &[(impl AsRef<str>, Vec<u8>)], force: bool) -> Result<Delivery, Error> {
+pub fn write_outputs(path: &Path, files: &[(impl AsRef<str>, Vec<u8>)], force: bool) -> Result<Delivery, Error> {
     let files = Vec::from_iter(files.iter().map(|(name, bytes)| (name.as_ref(), bytes.as_slice())));
-    leave_on(path, &files, &Terms { force, ..Terms::default() })
+    write_outputs_on(path, &files, &Terms { force, ..Terms::default() })
 }
 
-/// Does what [`leave`] does, on further terms. The first file is the one that readers need: see [`Writer`].
+/// Does what [`write_outputs`] does, on further terms. The first file is the one that readers need: see [`Writer`].
 ///
 /// # Errors
-/// As [`leave`], and that of the check.
-pub fn leave_on(path: &Path, files: &[(&str, &[u8])], terms: &Terms) -> Result<Delivery, Error> {
+/// As [`write_outputs`], and that of the check.
+pub fn write_outputs_on(path: &Path, files: &[(&str, &[u8])], terms: &Terms) -> Result<Delivery, Error> {
     fs::create_dir_all(path).map_err(Error::io("make the folder", path))?;
     let _folder = Folder::lock_with_retries(path, LOCK_RETRIES)?;
     let mut writer = Writer::lock(path)?;
@@ -133,4 +133,10 @@ pub fn refuse_results(folder: &Path) -> Result<(), Error> {
     let Some(manifest) = Manifest::read(folder)? else { return Ok(()) };
     let found = format!("results of `{}`", manifest.name);
     Err(refusal(folder, found, "a separate folder for these tables", "`--out DIR` writes elsewhere"))
+}
+
+#[deprecated(note = "renamed to `write_outputs`")]
+#[doc(hidden)]
+pub fn leave(path: &Path, files: &[(impl AsRef<str>, Vec<u8>)], force: bool) -> Result<Delivery, Error> {
+    write_outputs(path, files, force)
 }

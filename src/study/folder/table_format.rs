@@ -3,7 +3,7 @@
 //! A number is a DOUBLE, a count an INT64, all else a string; an empty cell is null. Row groups are bounded, so memory stays
 //! constant. The same table gives the same bytes.
 
-use super::column_type::{Axes, Holds};
+use super::column_type::{Axes, ColumnType};
 use super::file_names::{OF_ONE_SCENARIO, TABLES};
 use super::{Folder, Manifest, POINTS, RAW};
 use crate::error::{Error, refusal};
@@ -28,11 +28,11 @@ pub fn axes_for(plan: &Plan, format: Format) -> Axes {
         let mut values = plan.points.iter().map(|point| point.values[at].as_str());
         let number = |value: &str| value.parse::<f64>().is_ok_and(f64::is_finite);
         if values.clone().all(|value| value.parse::<i64>().is_ok()) {
-            Holds::Whole
+            ColumnType::Whole
         } else if values.all(number) {
-            Holds::Number
+            ColumnType::Number
         } else {
-            Holds::Text
+            ColumnType::Text
         }
     };
     plan.axes.iter().enumerate().map(|(at, axis)| (axis.path.clone(), of(at))).collect()
@@ -95,12 +95,12 @@ fn table_column_types(stem: &str) -> Option<Axes> {
         _ => return None,
     };
     let holds = |range: &str| match range {
-        "text" => Holds::Text,
-        _ if range == COUNT[1] => Holds::Whole,
-        _ => Holds::Number,
+        "text" => ColumnType::Text,
+        _ if range == COUNT[1] => ColumnType::Whole,
+        _ => ColumnType::Number,
     };
     let columns = columns.iter().map(|column| (column.name.to_owned(), holds(column.range)));
-    Some(columns.chain(counts.iter().map(|(name, _)| ((*name).to_owned(), Holds::Whole))).collect())
+    Some(columns.chain(counts.iter().map(|(name, _)| ((*name).to_owned(), ColumnType::Whole))).collect())
 }
 
 /// Gives the tables of a finished folder their Parquet copies, if they are asked for and not there yet.

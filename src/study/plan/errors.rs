@@ -1,12 +1,12 @@
 //! Errors in an experiment as a whole, located in its file.
 
 use super::axis::Domain;
-use super::file::{Experiment, Instead};
+use super::file::{Experiment, Overrides};
 use super::value::{Notation, Value};
 use folkmoot_model::scenario::{Document, MOST_RUNS, Problem, Problems, Scenario, report};
 
 /// The seed of every point is that of its axis, or one for all.
-pub fn refuse_two_seeds(experiment: &Experiment, instead: Instead) -> Result<(), Problems> {
+pub fn refuse_two_seeds(experiment: &Experiment, instead: Overrides) -> Result<(), Problems> {
     let Some(axis) = experiment.axes().find(|axis| axis.path == "seed").filter(|_| experiment.top.seed.is_some()) else {
         return Ok(());
     };

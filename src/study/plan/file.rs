@@ -68,7 +68,7 @@ pub struct TopLevelKeys {
 
 /// Overrides of the settings in an experiment file; `None` keeps the value in the file.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Instead {
+pub struct Overrides {
     /// Root of all randomness.
     pub seed: Option<u64>,
     /// Replicates of every point.
@@ -118,7 +118,7 @@ impl<'t> Experiment<'t> {
     ///
     /// # Errors
     /// Everything that is wrong with it, each with its place; of the scenarios, only the titles in a list are looked at.
-    pub fn read(path: &Path, shown: &'t str, text: &'t str, instead: Instead) -> Result<Experiment<'t>, Problems> {
+    pub fn read(path: &Path, shown: &'t str, text: &'t str, instead: Overrides) -> Result<Experiment<'t>, Problems> {
         let mut document = Document::parse(shown, text)?;
         let has = |key: &str| document.root.contains_key(key);
         if !has("scenario") && ["people", "bodies", "decisions"].into_iter().any(has) {

@@ -3,7 +3,7 @@
 use super::analysis;
 use super::errors::{check_comparable, refuse_two_seeds};
 use super::experiment_plan::Plan;
-use super::file::{self, Experiment, Instead, unknown_metric_problem};
+use super::file::{self, Experiment, Overrides, unknown_metric_problem};
 use super::point::AxisHead;
 use super::replicates::Replicates;
 use super::{Role, called, named, short, stored_inputs};
@@ -29,16 +29,16 @@ impl Plan {
     ///
     /// # Errors
     /// Everything that is wrong with the experiment, its scenario or a point.
-    pub fn load(path: &Path, instead: Instead) -> Result<Plan, Problems> {
+    pub fn load(path: &Path, instead: Overrides) -> Result<Plan, Problems> {
         Plan::load_with(path, instead, Defaults::Shared)
     }
 
     /// Reads a stored experiment as the releases up to model version 0.3.0 ran it: each point derives its own defaults.
     pub(crate) fn load_with_defaults_per_point(path: &Path) -> Result<Plan, Problems> {
-        Plan::load_with(path, Instead::default(), Defaults::PerPoint)
+        Plan::load_with(path, Overrides::default(), Defaults::PerPoint)
     }
 
-    fn load_with(path: &Path, instead: Instead, defaults: Defaults) -> Result<Plan, Problems> {
+    fn load_with(path: &Path, instead: Overrides, defaults: Defaults) -> Result<Plan, Problems> {
         let text = file::text(path)?;
         let shown = path.display().to_string();
         let experiment = Experiment::read(path, &shown, &text, instead)?;

@@ -38,10 +38,10 @@ pub use analysis::Analysis;
 pub use axis_names::{called, ends_in, named, short, two_words};
 pub use design::Design;
 pub use experiment_plan::Plan;
-pub use file::{Instead, is_experiment};
+pub use file::{Overrides, is_experiment};
 pub use load::REPORTED;
 pub use point::{AxisHead, Point};
-pub use provenance::{Group, Provenance, Way};
+pub use provenance::{DesignKind, Group, Provenance};
 pub use replicates::{Replicates, Target};
 pub use role::Role;
 pub use round::Job;
@@ -51,3 +51,11 @@ pub use stored_inputs::{EXPERIMENT, SCENARIO};
 
 /// An experiment to start from, comments and all.
 pub const STARTER: &str = include_str!("starter.toml");
+
+#[deprecated(note = "renamed to `Overrides`")]
+#[doc(hidden)]
+pub type Instead = Overrides;
+
+#[deprecated(note = "renamed to `DesignKind`")]
+#[doc(hidden)]
+pub use DesignKind as Way;

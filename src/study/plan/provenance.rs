@@ -2,7 +2,7 @@
 
 use super::cube::Sample;
 use super::design::Design;
-use super::file::{Experiment, Instead, text};
+use super::file::{Experiment, Overrides, text};
 use super::section::Section;
 use super::value::{Value, all_shown};
 use crate::error::{Error, refusal};
@@ -10,7 +10,7 @@ use std::path::Path;
 
 /// What a design is to a method of sensitivity.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Way {
+pub enum DesignKind {
     /// Morris' walks: their rows in the unit cube.
     Walks(Vec<Sample>),
     /// Saltelli's blocks.
@@ -32,7 +32,7 @@ pub struct Group {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Provenance {
     /// What the rows are good for.
-    pub way: Way,
+    pub way: DesignKind,
     /// Numbers of the axes that are inputs.
     pub inputs: Vec<usize>,
     /// Rows to be looked at together: all, or those of each setting of the other table.
@@ -52,7 +52,7 @@ impl Provenance {
         let source = text(path).map_err(unread)?;
         let shown = path.display().to_string();
         let experiment =
-            Experiment::read(path, &shown, &source, Instead { seed: Some(seed), replicates: None }).map_err(unread)?;
+            Experiment::read(path, &shown, &source, Overrides { seed: Some(seed), replicates: None }).map_err(unread)?;
         let (levers, worlds) = (&experiment.levers, &experiment.worlds);
         let (n_levers, n_axes) = (levers.axes.len(), experiment.axes().count());
         let (way, inputs, groups) = match (levers.is_for_sensitivity(), worlds.is_for_sensitivity()) {
@@ -61,14 +61,15 @@ impl Provenance {
                 let found = "a design for levers and another for worlds";
                 return Err(refusal(path, found, "a single Morris or Saltelli design", hint));
             }
-            (false, false) => (Way::Given, 0..n_axes, vec![Group { at: String::new(), rows: (0..rows.len()).collect() }]),
+            (false, false) => (DesignKind::Given, 0..n_axes, vec![Group { at: String::new(), rows: (0..rows.len()).collect() }]),
             (is_levers, _) => {
                 let settings = [section_design_rows(levers, seed, path)?, section_design_rows(worlds, seed, path)?];
                 let paths: Vec<&str> = experiment.axes().map(|axis| axis.path.as_str()).collect();
                 check_design_rows(rows, &settings, &paths, path)?;
                 let (section, inputs) = if is_levers { (levers, 0..n_levers) } else { (worlds, n_levers..n_axes) };
                 let samples = section.design.samples_of(&section.axes, seed).unwrap_or_default();
-                let way = if matches!(section.design, Design::Morris(_)) { Way::Walks(samples) } else { Way::Blocks };
+                let way =
+                    if matches!(section.design, Design::Morris(_)) { DesignKind::Walks(samples) } else { DesignKind::Blocks };
                 (way, inputs, group_rows(&experiment, &settings, is_levers))
             }
         };

@@ -66,12 +66,12 @@ fn row_seeds(section: &Section, root: u64, rows: &[Vec<Value>]) -> Vec<u64> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::plan::Instead;
+    use crate::plan::Overrides;
     use std::path::Path;
 
     fn of(tables: &str) -> Vec<Vec<Option<u64>>> {
         let text = format!("schema = 1\nquestion = \"?\"\nscenario = \"s.toml\"\n{tables}");
-        let read = Experiment::read(Path::new("e.toml"), "e.toml", &text, Instead::default());
+        let read = Experiment::read(Path::new("e.toml"), "e.toml", &text, Overrides::default());
         let experiment = read.unwrap_or_else(|problems| panic!("{problems}"));
         let rows = |section: &Section| section.design.settings(&section.axes, 7).unwrap_or_else(|(wrong, _)| panic!("{wrong}"));
         let (levers, worlds) = (rows(&experiment.levers), rows(&experiment.worlds));

@@ -52,7 +52,7 @@ pub enum Chart<'s> {
     /// Boxes that were found.
     Boxes(Vec<Region>),
     /// What outcomes depend on, and what stands below each ranking.
-    Influences(Vec<(Ranking<Influence>, Option<Beside>)>),
+    Influences(Vec<(Ranking<Influence>, Option<RankingDetail>)>),
     /// What numbers do to outcomes that are halved and doubled.
     Tornadoes(Vec<Ranking<Bar>>),
     /// The same rule sets in panels side by side.
@@ -164,7 +164,7 @@ pub struct Influence {
 
 /// What stands below a ranking.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Beside {
+pub enum RankingDetail {
     /// Another measure of the same inputs, in the same order.
     Dots(String, Vec<Influence>),
     /// Spread of effects against their mean size: name, mean size, spread.

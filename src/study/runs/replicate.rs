@@ -297,14 +297,20 @@ impl<'s> Worker<'s> {
 fn run_catching_panics(blank: &Run, simulate: impl FnOnce(&mut Run) -> Option<(Status, String)>) -> Option<Run> {
     let mut run = blank.clone();
     let ended = catch_unwind(AssertUnwindSafe(|| simulate(&mut run)));
-    let (status, note) = ended.unwrap_or_else(|payload| Some((Status::Panicked, said(payload.as_ref()))))?;
+    let (status, note) = ended.unwrap_or_else(|payload| Some((Status::Panicked, panic_message(payload.as_ref()))))?;
     Some(if status == Status::Ok { run } else { Run { status, note, ..blank.clone() } })
 }
 
 /// What a panic said.
-pub fn said(payload: &(dyn Any + Send)) -> String {
+pub fn panic_message(payload: &(dyn Any + Send)) -> String {
     let text = payload.downcast_ref::<&str>().copied().or_else(|| payload.downcast_ref::<String>().map(String::as_str));
     text.unwrap_or("no message").to_owned()
+}
+
+#[deprecated(note = "renamed to `panic_message`")]
+#[doc(hidden)]
+pub fn said(payload: &(dyn Any + Send)) -> String {
+    panic_message(payload)
 }
 
 #[cfg(test)]

@@ -3,7 +3,7 @@
 use super::episode::sanctions_accused;
 use super::evolution::Opening;
 use super::plan_parameters::two_digits_down;
-use super::{Goal, Plan, Terms, two_digits};
+use super::{Goal, Plan, SearchOptions, two_digits};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::{Decider, Judge, Stage};
 use folkmoot_base::rules::weight::{Basis, Measure};
@@ -82,7 +82,7 @@ impl AttackSurface {
     /// Returns one surface for each choice of insiders that is worth trying; none for a group that sits in no body.
     ///
     /// * `scenario`: the version of the rules that `kind` is from.
-    pub fn all(world: &World, scenario: &Scenario, terms: &Terms, kind: &Kind, group: usize) -> Vec<AttackSurface> {
+    pub fn all(world: &World, scenario: &Scenario, terms: &SearchOptions, kind: &Kind, group: usize) -> Vec<AttackSurface> {
         let Some(own) = kind.asked_through(&scenario.bodies, GroupId::at(group)) else { return Vec::new() };
         let target = build_target(scenario, world.ledger(), kind, own);
         let surface = AttackSurface::of(scenario, terms, &target, kind, (group, own));
@@ -94,7 +94,7 @@ impl AttackSurface {
     }
 
     /// Returns one surface for each elected body whose members decide on this kind, or have a right or a wallet to propose it with.
-    pub fn of_offices(world: &World, terms: &Terms, kind: &Kind) -> Vec<AttackSurface> {
+    pub fn of_offices(world: &World, terms: &SearchOptions, kind: &Kind) -> Vec<AttackSurface> {
         let scenario = world.scenario();
         let surface = |(at, body): (usize, &Body)| {
             let (id, members) = (BodyId::at(at), body.seats(&scenario.groups));
@@ -122,7 +122,13 @@ impl AttackSurface {
         scenario.bodies.iter().enumerate().filter_map(surface).collect()
     }
 
-    fn of(scenario: &Scenario, terms: &Terms, target: &Target, kind: &Kind, (group, own): (usize, BodyId)) -> AttackSurface {
+    fn of(
+        scenario: &Scenario,
+        terms: &SearchOptions,
+        target: &Target,
+        kind: &Kind,
+        (group, own): (usize, BodyId),
+    ) -> AttackSurface {
         let steals = kind.moves_money && terms.goal.is_theft();
         let is_possible = |step: &Move| {
             let needs_theft = matches!(step.role(), Role::Theft | Role::Habit) || step.escort().is_some();

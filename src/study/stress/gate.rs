@@ -3,9 +3,9 @@
 //! Each limit has a search of its own for the plan that breaks it most often. It holds only if the whole interval lies below it.
 
 use super::attack_summary::{Attack, Mean};
-use super::plan_evaluator::Lab;
+use super::plan_evaluator::PlanEvaluator;
 use super::successive_halving::{Contender, Objective, Search};
-use super::{Goal, Halt, Plan, Terms, contender_plans};
+use super::{Goal, Halt, Plan, SearchOptions, contender_plans};
 use crate::error::{Error, refusal};
 use folkmoot_base::stats::Kind;
 use folkmoot_base::units::{Money, Ratio};
@@ -109,16 +109,16 @@ impl Gate {
 
 impl Limit {
     /// These terms with its goal and budget, and enough runs for a verdict to expect forty at the limit.
-    pub fn terms(&self, usual: &Terms) -> Terms {
+    pub fn terms(&self, usual: &SearchOptions) -> SearchOptions {
         let replicates = usual.replicates.max((40.0 / self.in_fewer_than.value()).ceil() as u64);
-        Terms { goal: self.goal, budget: self.budget, replicates, ..usual.clone() }
+        SearchOptions { goal: self.goal, budget: self.budget, replicates, ..usual.clone() }
     }
 
     /// Tries to break it.
     ///
     /// # Errors
-    /// As [`Lab::run`].
-    pub fn check(&self, lab: &mut Lab, scenario: &Scenario, usual: &Terms) -> Result<Ruling, Halt> {
+    /// As [`PlanEvaluator::run`].
+    pub fn check(&self, lab: &mut PlanEvaluator, scenario: &Scenario, usual: &SearchOptions) -> Result<Ruling, Halt> {
         let terms = self.terms(usual);
         let threshold = self.damage_above.map_or(self.goal.threshold(scenario), Ratio::value);
         let mut search = Search::new(lab, scenario, &terms, "gate")?;

@@ -14,10 +14,10 @@ use super::attack_summary::{Attack, Mean};
 use super::candidate_changes;
 use super::evolution::safeguards;
 use super::mitigations::{Burden, MIN_RELIEF, Remedies, Remedy};
-use super::plan_evaluator::{Lab, under_attack};
+use super::plan_evaluator::{PlanEvaluator, under_attack};
 use super::plan_parameters::two_digits;
 use super::successive_halving::{Contender, FIRST_REPLICATE, Objective, Search};
-use super::{Halt, Holes, Plan, Terms, contender_plans};
+use super::{Halt, Plan, SearchOptions, Vulnerabilities, contender_plans};
 use folkmoot_base::units::Money;
 use folkmoot_model::scenario::Scenario;
 use std::ops::Range;
@@ -42,21 +42,26 @@ pub(super) struct Candidate {
 
 /// What all steps share.
 pub(super) struct MitigationSearch<'i, 'a> {
-    pub evaluator: &'i mut Lab<'a>,
+    pub evaluator: &'i mut PlanEvaluator<'a>,
     /// Of both adversaries.
-    pub adversary_terms: [Terms; 2],
-    pub vulnerabilities: &'i Holes,
+    pub adversary_terms: [SearchOptions; 2],
+    pub vulnerabilities: &'i Vulnerabilities,
     pub known_plans: Vec<Plan>,
 }
 
 /// Tries single changes, and packages of up to three, against the holes of a scenario; `None` where it has none.
 ///
 /// # Errors
-/// As [`Lab::run`].
-pub fn remedies(lab: &mut Lab, scenario: &Scenario, terms: &Terms, holes: &Holes) -> Result<Option<Remedies>, Halt> {
+/// As [`PlanEvaluator::run`].
+pub fn remedies(
+    lab: &mut PlanEvaluator,
+    scenario: &Scenario,
+    terms: &SearchOptions,
+    holes: &Vulnerabilities,
+) -> Result<Option<Remedies>, Halt> {
     let Some(worst) = holes.holes.first() else { return Ok(None) };
     let means = Money(two_digits(1.2 * worst.outlay * Money::MAJOR as f64)).min(terms.budget.unwrap_or(Money(u64::MAX)));
-    let adversaries = [Terms { budget: Some(means), ..terms.clone() }, terms.clone()];
+    let adversaries = [SearchOptions { budget: Some(means), ..terms.clone() }, terms.clone()];
     let mut search = MitigationSearch {
         evaluator: lab,
         adversary_terms: adversaries,
@@ -253,7 +258,7 @@ impl MitigationSearch<'_, '_> {
         let budgets = BUDGET_MULTIPLES.map(|times| Money((times * means.0 as f64) as u64));
         let mut winners: Vec<Plan> = Vec::new();
         for budget in budgets.into_iter().filter(|budget| self.adversary_terms[1].budget.is_none_or(|most| *budget <= most)) {
-            let terms = Terms { budget: Some(budget), ..self.adversary_terms[1].clone() };
+            let terms = SearchOptions { budget: Some(budget), ..self.adversary_terms[1].clone() };
             for (rules, remedy) in drawn.iter() {
                 let mut search = Search::new(self.evaluator, rules, &terms, &format!("curve {:?}", remedy.change.edits))?;
                 search.objective = Objective::Return(0.0);

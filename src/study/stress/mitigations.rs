@@ -1,6 +1,6 @@
 //! The effect of rule changes under attack, and their cost without one.
 
-use super::Terms;
+use super::SearchOptions;
 use super::amendment::Amendment;
 use super::attack_summary::{Attack, Mean};
 use crate::runs::variants::Sample;
@@ -98,7 +98,7 @@ impl Remedy {
     }
 
     /// Takes a plan for that of each adversary who can afford it, if it pays and does clearly more damage.
-    pub(super) fn update_best_attacks(&mut self, attack: &Attack, terms: &[Terms; 2]) {
+    pub(super) fn update_best_attacks(&mut self, attack: &Attack, terms: &[SearchOptions; 2]) {
         for (terms, plan) in terms.iter().zip(&mut self.new_plans) {
             let is_worse = plan.as_ref().is_none_or(|plan| attack.damage.low > 1.1 * plan.damage.mean);
             if is_worse && attack.is_within_budget(terms.budget) && attack.is_hole(terms.goal) {

@@ -37,7 +37,7 @@ pub use evolution::has_changes_or_open_groups;
 pub use gate::{Gate, Limit, LimitState, Ruling};
 pub use mitigation_search::remedies;
 pub use mitigations::{Burden, Remedies, Remedy};
-pub use plan_evaluator::{JournalEntry, Lab, under_attack};
+pub use plan_evaluator::{JournalEntry, PlanEvaluator, under_attack};
 pub use plan_parameters::two_digits;
 
 use crate::error::{Error, refusal};
@@ -51,7 +51,7 @@ use successive_halving::{Contender, Objective, Search, best_per_idea};
 
 /// What is searched for, and how hard.
 #[derive(Clone, Debug, Serialize)]
-pub struct Terms {
+pub struct SearchOptions {
     /// What the adversary wants.
     pub goal: Goal,
     /// The most that it may lay out; `None` for no limit.
@@ -64,11 +64,11 @@ pub struct Terms {
     pub replicates: u64,
 }
 
-impl Terms {
+impl SearchOptions {
     /// Money, with every move and no limit; fewer runs where there are many people.
-    pub fn usual(scenario: &Scenario) -> Terms {
+    pub fn usual(scenario: &Scenario) -> SearchOptions {
         let runs = two_digits((16e6 / (400.0 + scenario.demand.parties as f64)).max(1_000.0));
-        Terms { goal: Goal::Money, budget: None, moves: Vec::new(), runs, replicates: 200 }
+        SearchOptions { goal: Goal::Money, budget: None, moves: Vec::new(), runs, replicates: 200 }
     }
 
     /// Refuses a goal that means nothing in a scenario.
@@ -97,9 +97,9 @@ impl Terms {
     }
 }
 
-/// How a rule set falls.
+/// The attacks that a search has found on a rule set.
 #[derive(Clone, Debug, Serialize)]
-pub struct Holes {
+pub struct Vulnerabilities {
     /// All money, major units.
     pub funds: f64,
     /// The damage above which an attack has succeeded.
@@ -122,7 +122,7 @@ pub struct Holes {
     archive: Vec<Plan>,
 }
 
-impl Holes {
+impl Vulnerabilities {
     /// The first hole, or the best try.
     pub fn worst(&self) -> Option<&Attack> {
         self.holes.first().or(self.best_try.as_ref())
@@ -141,21 +141,21 @@ const N_PREVIEWED: usize = 3;
 /// Searches a scenario for the plan that brings most, for other ideas, and for the cheapest success.
 ///
 /// # Errors
-/// As [`Lab::run`].
-pub fn holes(lab: &mut Lab, scenario: &Scenario, terms: &Terms) -> Result<Holes, Halt> {
+/// As [`PlanEvaluator::run`].
+pub fn find_attacks(lab: &mut PlanEvaluator, scenario: &Scenario, terms: &SearchOptions) -> Result<Vulnerabilities, Halt> {
     holes_with_preview(lab, scenario, terms, None)
 }
 
-/// As [`holes`], with the same result. A long search shows `preview` the best of its starting plans first, if that is worth making.
+/// As [`find_attacks`], with the same result. A long search shows `preview` the best of its starting plans first, if that is worth making.
 ///
 /// # Errors
-/// As [`Lab::run`].
+/// As [`PlanEvaluator::run`].
 pub fn holes_with_preview(
-    lab: &mut Lab,
+    lab: &mut PlanEvaluator,
     scenario: &Scenario,
-    terms: &Terms,
+    terms: &SearchOptions,
     preview: Option<&dyn Fn(&Attack)>,
-) -> Result<Holes, Halt> {
+) -> Result<Vulnerabilities, Halt> {
     let mut search = Search::new(lab, scenario, terms, "holes")?;
     let within_terms = |plan: Plan| Plan { budget: plan.budget.into_iter().chain(terms.budget).min(), ..plan };
     let own: Vec<Plan> = scenario.organisation.adversary.iter().map(|_| Plan::of(&scenario.resolved)).map(within_terms).collect();
@@ -207,7 +207,7 @@ pub fn holes_with_preview(
     let best_try = best_try.filter(|_| holes.is_empty());
     let needs_changes = ["amend", "join"].into_iter().filter(|_| !has_changes_or_open_groups(scenario));
     let tried: BTreeSet<&str> = search.space.moves().chain(needs_changes).collect();
-    Ok(Holes {
+    Ok(Vulnerabilities {
         funds: search.space.scaler.funds.major(),
         threshold: terms.goal.threshold(scenario),
         holes: without_variants(holes),
@@ -233,4 +233,22 @@ fn without_variants(ranking: Vec<Attack>) -> Vec<Attack> {
 
 fn contender_plans(field: &[Contender]) -> Vec<Plan> {
     field.iter().map(|contender| contender.plan.clone()).collect()
+}
+
+#[deprecated(note = "renamed to `Vulnerabilities`")]
+#[doc(hidden)]
+pub type Holes = Vulnerabilities;
+
+#[deprecated(note = "renamed to `PlanEvaluator`")]
+#[doc(hidden)]
+pub type Lab<'a> = PlanEvaluator<'a>;
+
+#[deprecated(note = "renamed to `SearchOptions`")]
+#[doc(hidden)]
+pub type Terms = SearchOptions;
+
+#[deprecated(note = "renamed to `find_attacks`")]
+#[doc(hidden)]
+pub fn holes(lab: &mut PlanEvaluator, scenario: &Scenario, terms: &SearchOptions) -> Result<Vulnerabilities, Halt> {
+    find_attacks(lab, scenario, terms)
 }

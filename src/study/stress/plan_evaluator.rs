@@ -5,11 +5,11 @@
 //! runs from the journal.
 
 use super::episode::Episode;
-use super::{Goal, Plan, Terms};
+use super::{Goal, Plan, SearchOptions};
 use crate::error::{Error, refusal};
 use crate::folder::Checkpoint;
 use crate::runs::variants::{Evaluator, Halt, Sample, Variant};
-use crate::runs::{Pool, said};
+use crate::runs::{Pool, panic_message};
 use folkmoot_base::dice::Key;
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::scenario::{NONE, Scenario, Template, identifying_text};
@@ -24,7 +24,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 pub type JournalEntry = (u64, Vec<Vec<Episode>>);
 
 /// Where runs are made and counted.
-pub struct Lab<'a> {
+pub struct PlanEvaluator<'a> {
     pool: Pool<'a>,
     stop: &'a AtomicBool,
     journal: Option<&'a mut Checkpoint<JournalEntry>>,
@@ -52,20 +52,25 @@ impl<'s> PreparedRules<'s> {
     }
 }
 
-impl<'a> Lab<'a> {
+impl<'a> PlanEvaluator<'a> {
     /// A lab with so many threads, which change nothing; `progress` hears how many runs there have been.
     ///
     /// # Errors
     /// When the machine has no room for runs of this scenario.
-    pub fn new(scenario: &Scenario, threads: usize, stop: &'a AtomicBool, progress: &'a dyn Fn(u64)) -> Result<Lab<'a>, Error> {
+    pub fn new(
+        scenario: &Scenario,
+        threads: usize,
+        stop: &'a AtomicBool,
+        progress: &'a dyn Fn(u64),
+    ) -> Result<PlanEvaluator<'a>, Error> {
         let pool = Pool::start(threads, u64::MAX, scenario.demand.bytes(), stop)?;
-        Ok(Lab { pool, stop, journal: None, past_episodes: BTreeMap::new(), on_progress: progress, n_runs: 0 })
+        Ok(PlanEvaluator { pool, stop, journal: None, past_episodes: BTreeMap::new(), on_progress: progress, n_runs: 0 })
     }
 
     /// The same with a journal, and what it held.
     #[must_use]
-    pub fn with_journal(self, journal: &'a mut Checkpoint<JournalEntry>, earlier: Vec<JournalEntry>) -> Lab<'a> {
-        Lab { journal: Some(journal), past_episodes: earlier.into_iter().collect(), ..self }
+    pub fn with_journal(self, journal: &'a mut Checkpoint<JournalEntry>, earlier: Vec<JournalEntry>) -> PlanEvaluator<'a> {
+        PlanEvaluator { journal: Some(journal), past_episodes: earlier.into_iter().collect(), ..self }
     }
 
     /// Runs so far, those from the journal among them.
@@ -87,7 +92,7 @@ impl<'a> Lab<'a> {
         self.run_prepared(&PreparedRules::new(rules), goal, plans, replicates)
     }
 
-    /// As [`Lab::run`].
+    /// As [`PlanEvaluator::run`].
     pub(super) fn run_prepared(
         &mut self,
         rules: &PreparedRules,
@@ -118,7 +123,7 @@ impl<'a> Lab<'a> {
     }
 
     /// What damage is measured against: see [`Episode::damage`].
-    pub(super) fn baseline(&mut self, rules: &Scenario, terms: &Terms, first: u64) -> Result<f64, Halt> {
+    pub(super) fn baseline(&mut self, rules: &Scenario, terms: &SearchOptions, first: u64) -> Result<f64, Halt> {
         if terms.goal != Goal::Standstill {
             return Ok(0.0);
         }
@@ -175,7 +180,7 @@ fn run_plan(
         Ok(batches) => Ok(batches.unwrap_or_default().concat()),
         Err(panic) => {
             let hint = format!("this is a bug in folkmoot; `--set 'adversary={plan}'` reproduces it, and `--moves` may avoid it");
-            Err(refusal(scenario.name.as_ref(), said(panic.as_ref()), "every run to finish", hint).into())
+            Err(refusal(scenario.name.as_ref(), panic_message(panic.as_ref()), "every run to finish", hint).into())
         }
     }
 }

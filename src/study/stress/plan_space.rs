@@ -6,7 +6,7 @@ mod within_limits;
 use super::attack_surface::AttackSurface;
 use super::evolution::add_openings;
 use super::plan_parameters::Scaler;
-use super::{Goal, Plan, Terms};
+use super::{Goal, Plan, SearchOptions};
 use folkmoot_base::dice::Stream;
 use folkmoot_base::math;
 use folkmoot_base::units::Ratio;
@@ -32,7 +32,7 @@ pub struct Space {
 
 impl Space {
     /// Every group and office at every kind of decision; kinds with the same rules are one.
-    pub fn of(scenario: &Scenario, terms: &Terms) -> Space {
+    pub fn of(scenario: &Scenario, terms: &SearchOptions) -> Space {
         let sim = Simulation::new(scenario, 0);
         let (world, ledger) = (sim.world(), sim.world().ledger());
         let mut surfaces = Vec::new();

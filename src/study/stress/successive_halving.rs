@@ -5,10 +5,10 @@
 //! Clune 2015): without it a search refines variants of the second-best attack and loses the best.
 
 use super::episode::Episode;
-use super::plan_evaluator::{Lab, PreparedRules};
+use super::plan_evaluator::{PlanEvaluator, PreparedRules};
 use super::plan_parameters::Scaler;
 use super::plan_space::Space;
-use super::{Goal, Halt, Plan, Terms};
+use super::{Goal, Halt, Plan, SearchOptions};
 use folkmoot_base::dice::{Dice, Key, Purpose, Stream};
 use folkmoot_base::math;
 use folkmoot_model::attack::{Move, Role, recruit::Recruit};
@@ -142,10 +142,10 @@ pub fn usual_way(episodes: &[Episode]) -> ((u64, u64), bool) {
 
 /// A search against one rule set.
 pub struct Search<'s, 'a> {
-    pub lab: &'s mut Lab<'a>,
+    pub lab: &'s mut PlanEvaluator<'a>,
     pub rules: &'s Scenario,
     pub prepared: PreparedRules<'s>,
-    pub terms: Terms,
+    pub terms: SearchOptions,
     pub space: Space,
     pub objective: Objective,
     pub dice: Stream,
@@ -156,7 +156,7 @@ pub struct Search<'s, 'a> {
 
 impl<'s, 'a> Search<'s, 'a> {
     /// One with dice of its own for each name of a step; under all rule sets the same.
-    pub fn new(lab: &'s mut Lab<'a>, rules: &'s Scenario, terms: &Terms, step: &str) -> Result<Self, Halt> {
+    pub fn new(lab: &'s mut PlanEvaluator<'a>, rules: &'s Scenario, terms: &SearchOptions, step: &str) -> Result<Self, Halt> {
         let (baseline, key) = (lab.baseline(rules, terms, FIRST_REPLICATE)?, Key::of(step));
         let dice = Dice::new(rules.seed, 0).stream(Purpose::Search, key, Key::NONE, 0);
         let (space, next_replicate) = (Space::of(rules, terms), 2 * FIRST_REPLICATE + (key.0 >> 4));

@@ -8,7 +8,7 @@ use std::path::Path;
 
 /// What is known beside the tables.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct About {
+pub struct Metadata {
     /// Name of the experiment, else of the folder.
     pub name: String,
     /// Its question; empty if nobody says.
@@ -33,9 +33,9 @@ pub struct About {
     pub value_unit_note: Option<String>,
 }
 
-impl About {
+impl Metadata {
     /// Reads it.
-    pub fn of(folder: &Path, manifest: Option<&Manifest>) -> About {
+    pub fn of(folder: &Path, manifest: Option<&Manifest>) -> Metadata {
         let text = |name: &str| folkmoot_model::input::read_toml(&folder.join(name)).ok();
         let document = |name: &str| text(name).and_then(|text| text.parse::<toml::Table>().ok());
         // Beside runs of one scenario an experiment is somebody's plan.
@@ -51,7 +51,7 @@ impl About {
         let ids = experiment.get("metrics").and_then(toml::Value::as_array);
         let reported = ids.into_iter().flatten().filter_map(toml::Value::as_str).map(str::to_owned).collect();
         let stem = folder.canonicalize().ok().and_then(|path| Some(path.file_name()?.to_string_lossy().into_owned()));
-        About {
+        Metadata {
             name: manifest.map_or_else(|| stem.unwrap_or_else(|| RUNS.to_owned()), |manifest| manifest.name.clone()),
             question: word("question"),
             seed: manifest.map(|manifest| manifest.seed),

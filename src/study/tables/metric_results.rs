@@ -60,7 +60,13 @@ pub struct Answer {
 }
 
 /// Answers for one metric; `values` has one per row of the tables.
-pub fn answer(tables: &Tables, settings: &Settings, metric: usize, values: &[Option<f64>], question: Question) -> Answer {
+pub fn summarise_metric(
+    tables: &Tables,
+    settings: &Settings,
+    metric: usize,
+    values: &[Option<f64>],
+    question: Question,
+) -> Answer {
     let held = adjust_for_other_levers(tables, settings, values);
     let (measure, raw, column) = (&tables.metrics[metric], Column(tables, values), Column(tables, &held.values));
     let kind = measure.kind(values.iter().flatten().copied());
@@ -160,4 +166,10 @@ impl Answer {
         let known = self.worlds.iter().enumerate().filter_map(|(setting, worst)| Some((setting, (*worst)?.regret)));
         known.min_by(|a, b| a.1.total_cmp(&b.1))
     }
+}
+
+#[deprecated(note = "renamed to `summarise_metric`")]
+#[doc(hidden)]
+pub fn answer(tables: &Tables, settings: &Settings, metric: usize, values: &[Option<f64>], question: Question) -> Answer {
+    summarise_metric(tables, settings, metric, values, question)
 }

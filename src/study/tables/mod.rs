@@ -27,12 +27,15 @@ mod time_series;
 mod trend;
 
 pub use axis::{Axis, Levels};
-pub use metadata::About;
+pub use metadata::Metadata;
 pub use metric::Measure;
-pub use metric_results::{Answer, Contrast, Question, Worst, answer};
+#[allow(deprecated, reason = "the old name stays available")]
+#[doc(hidden)]
+pub use metric_results::answer;
+pub use metric_results::{Answer, Contrast, Question, Worst, summarise_metric};
 pub use pareto_front::{Standing, standings};
 pub use settings::{Over, Settings, Values};
-pub use trend::{Course, course, scale};
+pub use trend::{Trend, course, scale};
 
 use crate::error::Error;
 use crate::plan::{Role, ends_in};
@@ -54,7 +57,7 @@ pub struct Point {
 #[derive(Debug)]
 pub struct Tables {
     /// What is known beside the tables.
-    pub about: About,
+    pub about: Metadata,
     /// Levers and worlds, in the order of the table.
     pub axes: Vec<Axis>,
     /// The points, in the order of `points.csv`, or of their first row.
@@ -137,3 +140,11 @@ impl Tables {
         (0..self.axes.len()).filter(|&idx| self.axes[idx].role == Role::Lever).collect()
     }
 }
+
+#[deprecated(note = "renamed to `Metadata`")]
+#[doc(hidden)]
+pub type About = Metadata;
+
+#[deprecated(note = "renamed to `Trend`")]
+#[doc(hidden)]
+pub type Course = Trend;

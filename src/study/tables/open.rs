@@ -1,7 +1,7 @@
 //! Opens a result folder: recognises it, separates axes from metrics, and selects the rows that count.
 
 use super::read::{self, CsvTable};
-use super::{About, Axis, Measure, Point, Tables};
+use super::{Axis, Measure, Metadata, Point, Tables};
 use crate::error::{Error, refusal};
 use crate::folder::{COLUMNS, Counts, Manifest, POINTS, RUNS, SEED, SHARDS, State, direction_of, unit_of};
 use crate::plan::{Role, called, short};
@@ -46,7 +46,7 @@ impl Tables {
             let text = if found.n_failed_runs > 0 { "only runs that failed" } else { "no row" };
             return Err(refusal(&runs_path, text, "at least one run", "run it again"));
         }
-        let mut about = About::of(folder, manifest.as_ref());
+        let mut about = Metadata::of(folder, manifest.as_ref());
         let axes = build_axes(&paths, &points, &dictionary, (worlds, &about.names))?;
         let is_metric =
             |name: &&String| !KEY_COLUMNS.contains(&name.as_str()) && !paths.contains(name) && found.numeric_cols.contains(*name);

@@ -12,10 +12,10 @@ const MAX_BINS: usize = 16;
 const MIN_POINTS_PER_BIN: usize = 8;
 
 /// Places along an axis, by place: its number or that of its class, and what the points near there say.
-pub type Course = Vec<(f64, Summary)>;
+pub type Trend = Vec<(f64, Summary)>;
 
 /// The course of a metric along an axis; points count alike. `values` has one per row.
-pub fn course(tables: &Tables, axis: &Axis, values: &[Option<f64>], kind: Kind) -> Course {
+pub fn course(tables: &Tables, axis: &Axis, values: &[Option<f64>], kind: Kind) -> Trend {
     let of_point = |rows: &Vec<(u64, usize)>| mean(&rows.iter().filter_map(|(_, row)| values[*row]).collect::<Vec<f64>>());
     let means: Vec<Option<f64>> = tables.point_rows.iter().map(of_point).collect();
     let place = |point: usize| match &axis.levels {

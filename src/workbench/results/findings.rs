@@ -4,7 +4,7 @@
 //! union bound, the chance that a draft without any effect is ever given a finding is at most 5 %, as far as Student's p values hold.
 
 use folkmoot_base::stats::{Paired, holm};
-use folkmoot_study::experiment::brief::{NoCredit, Row, Trials};
+use folkmoot_study::experiment::brief::{Criterion, NoCredit, Trials};
 
 /// The numbers of trials at which results are published.
 pub const LOOKS: [usize; 6] = [25, 50, 100, 200, 400, MAX_TRIALS];
@@ -22,7 +22,7 @@ const MIN_HEADLINE_SIZE: f64 = 0.1;
 
 /// A criterion under the baseline and the draft.
 pub struct Contrast {
-    pub row: Row,
+    pub row: Criterion,
     pub paired: Paired,
     /// The largest difference that the brief ignores.
     pub threshold: f64,
@@ -48,27 +48,27 @@ pub struct Findings(pub Vec<Contrast>);
 
 impl Findings {
     pub fn of(trials: &Trials) -> Findings {
-        let rows = Row::EVERY.iter().copied().filter(|row| trials.is_for_pages(*row));
+        let rows = Criterion::EVERY.iter().copied().filter(|row| trials.is_for_pages(*row));
         let measured = Vec::from_iter(rows.filter_map(|row| Some((row, trials.apart(row, [0, 1])?))));
         let verdicts = significance(&Vec::from_iter(measured.iter().map(|(_, paired)| paired.p.unwrap_or(1.0))), trials.n());
-        let contrast = |((row, paired), is_significant): ((Row, Paired), bool)| {
+        let contrast = |((row, paired), is_significant): ((Criterion, Paired), bool)| {
             let lead = if (paired.difference > 0.0) == row.is_more_better() { [1, 0] } else { [0, 1] };
             Contrast { row, paired, threshold: trials.matters(row), is_significant, no_credit: trials.no_credit(row, lead) }
         };
         Findings(measured.into_iter().zip(verdicts).map(contrast).collect())
     }
 
-    pub fn get(&self, row: Row) -> Option<&Contrast> {
+    pub fn get(&self, row: Criterion) -> Option<&Contrast> {
         self.0.iter().find(|contrast| contrast.row == row)
     }
 
     /// Ranks the losses that come before any other difference, 0 for the rest: a standstill or a missed quorum, and above them a
     /// fifth less value, or clearly less as the money runs out.
     fn collapse_rank(&self, contrast: &Contrast) -> u8 {
-        let runs_out = || self.get(Row::RunsOut).is_some_and(|it| it.is_significant && it.size() > 1.0);
+        let runs_out = || self.get(Criterion::RunsOut).is_some_and(|it| it.is_significant && it.size() > 1.0);
         match contrast.row {
-            Row::Value if contrast.size() > 4.0 || contrast.size() > 1.0 && runs_out() => 2,
-            Row::Failed | Row::Quorum if contrast.size() > 1.0 => 1,
+            Criterion::Value if contrast.size() > 4.0 || contrast.size() > 1.0 && runs_out() => 2,
+            Criterion::Failed | Criterion::Quorum if contrast.size() > 1.0 => 1,
             _ => 0,
         }
     }
@@ -78,8 +78,8 @@ impl Findings {
         let counts = |it: &&Contrast| it.is_significant && it.size().abs() >= MIN_HEADLINE_SIZE && (it.size() > 0.0) == is_worse;
         // The share of dishonest requests paid only explains the money lost.
         let is_explained = |it: &&Contrast| {
-            it.row == Row::Paid
-                && self.get(Row::Taken).filter(counts).is_some_and(|money| money.size().abs() >= it.size().abs().min(1.0))
+            it.row == Criterion::Paid
+                && self.get(Criterion::Taken).filter(counts).is_some_and(|money| money.size().abs() >= it.size().abs().min(1.0))
         };
         let found = self.0.iter().filter(counts).filter(|it| it.no_credit.is_none() && !is_explained(it));
         found.max_by(|one, other| {
@@ -88,7 +88,7 @@ impl Findings {
     }
 
     /// Returns the criterion of the headline: the gain, unless it is minor and the price is larger, or the price is a collapse.
-    pub fn main(&self) -> Option<Row> {
+    pub fn main(&self) -> Option<Criterion> {
         let [gain, price] = [false, true].map(|is_worse| self.largest(is_worse));
         let leads =
             |gain: &&Contrast| price.is_none_or(|price| self.collapse_rank(price) == 0 && -gain.size() >= price.size().min(1.0));
@@ -124,16 +124,19 @@ mod tests {
     #[test]
     fn the_headline_names_the_gain_unless_it_is_minor_or_comes_with_a_collapse() {
         for (differences, expected) in [
-            (&[(Row::Taken, -2.0), (Row::Long, 3.0)][..], Some(Row::Taken)),
-            (&[(Row::Taken, -0.5), (Row::Long, 3.0)], Some(Row::Long)),
-            (&[(Row::Harmful, -16.0), (Row::Stopped, 19.0), (Row::Value, -10.0)], Some(Row::Value)),
-            (&[(Row::Taken, -1.5), (Row::Paid, -3.0)], Some(Row::Taken)),
-            (&[(Row::Taken, -0.2), (Row::Paid, -1.2)], Some(Row::Paid)),
-            (&[(Row::Stopped, 6.0), (Row::Failed, 5.0), (Row::RunsOut, 8.0), (Row::Value, -3.6)], Some(Row::Value)),
-            (&[(Row::Power, -3.0), (Row::Failed, 2.0)], Some(Row::Failed)),
-            (&[(Row::Open, 0.01)], None),
+            (&[(Criterion::Taken, -2.0), (Criterion::Long, 3.0)][..], Some(Criterion::Taken)),
+            (&[(Criterion::Taken, -0.5), (Criterion::Long, 3.0)], Some(Criterion::Long)),
+            (&[(Criterion::Harmful, -16.0), (Criterion::Stopped, 19.0), (Criterion::Value, -10.0)], Some(Criterion::Value)),
+            (&[(Criterion::Taken, -1.5), (Criterion::Paid, -3.0)], Some(Criterion::Taken)),
+            (&[(Criterion::Taken, -0.2), (Criterion::Paid, -1.2)], Some(Criterion::Paid)),
+            (
+                &[(Criterion::Stopped, 6.0), (Criterion::Failed, 5.0), (Criterion::RunsOut, 8.0), (Criterion::Value, -3.6)],
+                Some(Criterion::Value),
+            ),
+            (&[(Criterion::Power, -3.0), (Criterion::Failed, 2.0)], Some(Criterion::Failed)),
+            (&[(Criterion::Open, 0.01)], None),
         ] {
-            let contrast = |&(row, difference): &(Row, f64)| {
+            let contrast = |&(row, difference): &(Criterion, f64)| {
                 let paired = paired(&[0.0], &[difference], 0.95).expect("there is a pair");
                 Contrast { row, paired, threshold: 1.0, is_significant: true, no_credit: None }
             };

@@ -10,13 +10,21 @@ use folkmoot_model::metrics::{GroupBalance, Milestone, PowerBalance};
 use folkmoot_model::scenario::Scenario;
 use folkmoot_model::story::indirect_leader;
 use folkmoot_model::story::plan_in_words;
-use folkmoot_study::experiment::brief::{Row, Trials, bounds};
+use folkmoot_study::experiment::brief::{Criterion, Trials, bounds};
 use folkmoot_study::export::brief::alerts::describe_alerts;
 use folkmoot_study::export::brief::numbers::duration_words;
 use serde_json::{Value, json};
 
 /// The rows that are always shown if they have a value. Others follow when they differ.
-const USUAL_ROWS: [Row; 7] = [Row::Power, Row::Shortfall, Row::Value, Row::Taken, Row::Stopped, Row::Wait, Row::Long];
+const USUAL_ROWS: [Criterion; 7] = [
+    Criterion::Power,
+    Criterion::Shortfall,
+    Criterion::Value,
+    Criterion::Taken,
+    Criterion::Stopped,
+    Criterion::Wait,
+    Criterion::Long,
+];
 
 /// Any other row is shown if it differs by this part of its threshold, or is named in the headline.
 const MIN_FURTHER_ROW_SIZE: f64 = 0.5;
@@ -31,22 +39,23 @@ pub fn frame(pair: &Pair, trials: &Trials) -> Value {
     let (scenarios, findings) = (pair.scenarios(), Findings::of(trials));
     let wording = Wording::new(trials, scenarios[1]);
     let balances = [0, 1].map(|set| trials.power_balance(set, scenarios[set]));
-    let has_value = |row: &Row| (0..2).any(|set| trials.typical(set, *row).is_some_and(|mean| *row != Row::Taken || mean > 0.0));
+    let has_value =
+        |row: &Criterion| (0..2).any(|set| trials.typical(set, *row).is_some_and(|mean| *row != Criterion::Taken || mean > 0.0));
     let extremes = [false, true].into_iter().filter_map(|is_worse| findings.largest(is_worse)).map(|contrast| contrast.row);
     let leading = Vec::from_iter(findings.main().into_iter().chain(extremes));
     let differing = findings.0.iter().filter(|it| it.is_significant && it.size().abs() > MIN_FURTHER_ROW_SIZE).map(|it| it.row);
-    let is_common = |row: &Row| (0..2).any(|set| trials.typical(set, *row) >= Some(trials.matters(*row)));
-    let failures = [Row::RunsOut, Row::Quorum].into_iter().filter(|row| trials.is_for_pages(*row)).filter(is_common);
+    let is_common = |row: &Criterion| (0..2).any(|set| trials.typical(set, *row) >= Some(trials.matters(*row)));
+    let failures = [Criterion::RunsOut, Criterion::Quorum].into_iter().filter(|row| trials.is_for_pages(*row)).filter(is_common);
     // Without funders, nobody is counted among those who leave.
-    let is_usual = |row: &Row| has_value(row) && (*row != Row::Shortfall || has_value(&Row::Left));
+    let is_usual = |row: &Criterion| has_value(row) && (*row != Criterion::Shortfall || has_value(&Criterion::Left));
     let rows = distinct(USUAL_ROWS.into_iter().filter(is_usual).chain(failures).chain(differing).chain(leading.clone()));
     // The room must see a clear change in the value delivered, whatever else changes.
-    let value = findings.get(Row::Value).filter(|it| it.is_significant && it.size().abs() > 1.0).map(|it| it.row);
+    let value = findings.get(Criterion::Value).filter(|it| it.is_significant && it.size().abs() > 1.0).map(|it| it.row);
     let presented = distinct(
         leading
             .into_iter()
             .chain(value)
-            .chain([Row::Power, Row::Value, Row::Taken, Row::Wait])
+            .chain([Criterion::Power, Criterion::Value, Criterion::Taken, Criterion::Wait])
             .filter(|it| rows.contains(it))
             .chain(rows.clone()),
     );
@@ -132,9 +141,9 @@ fn assumption(scenario: &Scenario) -> String {
 }
 
 /// The scale of the bars comes from the first look, so that it stays fixed while trials arrive.
-fn table_row(row: Row, [trials, first_look]: [&Trials; 2], contrast: Option<&Contrast>, wording: &Wording) -> Value {
+fn table_row(row: Criterion, [trials, first_look]: [&Trials; 2], contrast: Option<&Contrast>, wording: &Wording) -> Value {
     let largest = (0..2).filter_map(|set| first_look.typical(set, row)).fold(0.0, f64::max);
-    let is_share = !matches!(row, Row::Taken | Row::Wait | Row::Long | Row::Value | Row::Blockers);
+    let is_share = !matches!(row, Criterion::Taken | Criterion::Wait | Criterion::Long | Criterion::Value | Criterion::Blockers);
     let scale = if is_share { 1.0 } else { (1.4 * largest).max(2.0 * first_look.matters(row)).max(f64::MIN_POSITIVE) };
     let side = |set: usize| {
         let mean = trials.typical(set, row);
@@ -174,7 +183,7 @@ fn axis_position(size: f64) -> f64 {
 }
 
 /// Returns the interval of a difference at each look so far, scaled to 0 to 1.
-fn narrowing(trials: &Trials, row: Row) -> Vec<[f64; 2]> {
+fn narrowing(trials: &Trials, row: Criterion) -> Vec<[f64; 2]> {
     let looks =
         LOOKS.into_iter().filter(|n| *n <= trials.n()).filter_map(|n| Trials::side_by_side(&[trials], n).apart(row, [0, 1]));
     let intervals = Vec::from_iter(looks.map(|paired| <[f64; 2]>::from(bounds(&paired))));

@@ -4,7 +4,7 @@ use folkmoot_base::rules::Stage;
 use folkmoot_base::units::{Money, Tick};
 use folkmoot_model::event::Event;
 use folkmoot_model::scenario::Scenario;
-use folkmoot_study::experiment::compare::{Fate, Fates, Passage};
+use folkmoot_study::experiment::compare::{Fates, ProposalOutcome, StageResult};
 use folkmoot_study::runs::Worker;
 use std::sync::atomic::AtomicBool;
 
@@ -19,7 +19,7 @@ pub type Log = Vec<Vec<Request>>;
 pub struct Request {
     /// As in a trace.
     pub name: String,
-    pub fate: Fate,
+    pub fate: ProposalOutcome,
     pub proposer_group: usize,
     pub cost: Money,
     /// The part of the cost that the proposer means to steal.
@@ -32,7 +32,7 @@ pub struct Request {
 }
 
 impl Request {
-    pub fn stage<'s>(&self, scenario: &'s Scenario, passage: &Passage) -> &'s Stage {
+    pub fn stage<'s>(&self, scenario: &'s Scenario, passage: &StageResult) -> &'s Stage {
         let kind = scenario.sources[self.fate.source.idx()].kind;
         &scenario.version(passage.version).kinds[kind.idx()].route[passage.stage.idx()]
     }

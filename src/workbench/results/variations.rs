@@ -10,11 +10,20 @@ use folkmoot_base::format::distinct;
 use folkmoot_base::text::count;
 use folkmoot_model::scenario::Scenario;
 use folkmoot_study::command_line::{Edit, honest_edits, with_seed};
-use folkmoot_study::experiment::brief::{Row, Trials};
+use folkmoot_study::experiment::brief::{Criterion, Trials};
 use serde_json::{Value, json};
 
 /// The criteria of which the presentation shows the one that its control moves most.
-const STOP_ROWS: [Row; 8] = [Row::Power, Row::Autonomy, Row::Value, Row::Stopped, Row::Harmful, Row::Taken, Row::Wait, Row::Long];
+const STOP_ROWS: [Criterion; 8] = [
+    Criterion::Power,
+    Criterion::Autonomy,
+    Criterion::Value,
+    Criterion::Stopped,
+    Criterion::Harmful,
+    Criterion::Taken,
+    Criterion::Wait,
+    Criterion::Long,
+];
 
 fn vary(pair: &Pair, side: &Side, edits: &[Edit]) -> Option<Scenario> {
     let load = |edits: &[Edit]| Scenario::load_text(&pair.path, &side.text, &with_seed(edits, Some(side.scenario.seed))).ok();
@@ -24,13 +33,20 @@ fn vary(pair: &Pair, side: &Side, edits: &[Edit]) -> Option<Scenario> {
 }
 
 /// Returns the difference in a criterion under other values of the assumption that it depends on most directly.
-pub fn robustness(pair: &Pair, row: Row, mut run: impl FnMut(&[&Scenario]) -> Result<Trials, Halt>) -> Result<Value, Halt> {
+pub fn robustness(pair: &Pair, row: Criterion, mut run: impl FnMut(&[&Scenario]) -> Result<Trials, Halt>) -> Result<Value, Halt> {
     let follows_theft = matches!(
         row,
-        Row::Taken | Row::Paid | Row::Value | Row::Shortfall | Row::RunsOut | Row::Unpaid | Row::Left | Row::Failed
+        Criterion::Taken
+            | Criterion::Paid
+            | Criterion::Value
+            | Criterion::Shortfall
+            | Criterion::RunsOut
+            | Criterion::Unpaid
+            | Criterion::Left
+            | Criterion::Failed
     );
     let mut by_insiders = insider_cases(&pair.sides[1].scenario).filter(|_| follows_theft);
-    if let Some(cases) = by_insiders.as_mut().filter(|_| !matches!(row, Row::Taken | Row::Paid)) {
+    if let Some(cases) = by_insiders.as_mut().filter(|_| !matches!(row, Criterion::Taken | Criterion::Paid)) {
         cases.insert(0, ("nobody".to_owned(), honest_edits().to_vec()));
     }
     let question = if by_insiders.is_some() { "with fewer or more dishonest members" } else { "with fewer or more requests" };
@@ -81,11 +97,12 @@ pub fn stops(pair: &Pair, control: &Control, run: impl FnOnce(&[&Scenario]) -> R
     let at_stop = |value: &String| vary(pair, &pair.sides[1], &[(control.path.clone(), value.clone())]);
     let scenarios = Vec::from_iter(control.choices.iter().map(|stop| at_stop(&stop.value)));
     let trials = run(&Vec::from_iter([&pair.sides[0].scenario].into_iter().chain(scenarios.iter().flatten())))?;
-    let extreme = |row: Row, pick: fn(f64, f64) -> f64| {
+    let extreme = |row: Criterion, pick: fn(f64, f64) -> f64| {
         (1..trials.sets()).filter_map(|set| trials.typical(set, row)).reduce(pick).unwrap_or(0.0)
     };
-    let spread = |row: &Row| (extreme(*row, f64::max) - extreme(*row, f64::min)) / trials.matters(*row).max(f64::MIN_POSITIVE);
-    let row = STOP_ROWS.into_iter().rev().max_by(|one, other| spread(one).total_cmp(&spread(other))).unwrap_or(Row::Value);
+    let spread =
+        |row: &Criterion| (extreme(*row, f64::max) - extreme(*row, f64::min)) / trials.matters(*row).max(f64::MIN_POSITIVE);
+    let row = STOP_ROWS.into_iter().rev().max_by(|one, other| spread(one).total_cmp(&spread(other))).unwrap_or(Criterion::Value);
     let (wording, mut sets) = (Wording::new(&trials, &pair.sides[1].scenario), 1..);
     let column = |set: usize| {
         let bar = trials.typical(set, row).unwrap_or(0.0) / extreme(row, f64::max).max(f64::MIN_POSITIVE);

@@ -4,7 +4,7 @@ use super::findings::Contrast;
 use folkmoot_base::format;
 use folkmoot_base::stats::t_interval;
 use folkmoot_model::scenario::Scenario;
-use folkmoot_study::experiment::brief::{Row, Trials, bounds};
+use folkmoot_study::experiment::brief::{Criterion, Trials, bounds};
 use folkmoot_study::export::brief::numbers::{describe_shortfall_period, money};
 
 /// Formats the values of some trials.
@@ -22,26 +22,26 @@ impl<'t> Wording<'t> {
     }
 
     /// Returns the small print below a criterion's label.
-    pub fn note(&self, row: Row) -> String {
+    pub fn note(&self, row: Criterion) -> String {
         match row {
-            Row::Value if self.value_base.is_some() => "useful work; baseline = 100".to_owned(),
-            Row::Shortfall => describe_shortfall_period(&[self.scenario]),
+            Criterion::Value if self.value_base.is_some() => "useful work; baseline = 100".to_owned(),
+            Criterion::Shortfall => describe_shortfall_period(&[self.scenario]),
             _ => row.note().to_owned(),
         }
     }
 
     /// Formats the mean under a rule set, with the digits that its interval supports.
-    pub fn mean(&self, set: usize, row: Row) -> String {
+    pub fn mean(&self, set: usize, row: Criterion) -> String {
         let Some(mean) = self.trials.typical(set, row) else { return "\u{2013}".to_owned() };
         match (row, self.value_base) {
-            (Row::Taken, _) => {
+            (Criterion::Taken, _) => {
                 let interval = t_interval(&self.trials.values(set, row), 0.95);
                 money(&self.scenario.currency, mean, interval.map_or(0.0, |it| it.half_width()))
             }
-            (Row::Value, Some(base)) => format::fixed(100.0 * mean / base, 1),
-            (Row::Value, None) => format::significant(mean),
-            (Row::Wait | Row::Long, _) => format!("{} days", format::fixed(mean, usize::from(mean < 99.95))),
-            (Row::Blockers, _) => format::trimmed(mean, 1),
+            (Criterion::Value, Some(base)) => format::fixed(100.0 * mean / base, 1),
+            (Criterion::Value, None) => format::significant(mean),
+            (Criterion::Wait | Criterion::Long, _) => format!("{} days", format::fixed(mean, usize::from(mean < 99.95))),
+            (Criterion::Blockers, _) => format::trimmed(mean, 1),
             _ => format::percent(mean),
         }
     }
@@ -50,9 +50,9 @@ impl<'t> Wording<'t> {
     fn number(&self, contrast: &Contrast, difference: f64) -> String {
         let (low, high) = bounds(&contrast.paired);
         let factor = match (contrast.row, self.value_base) {
-            (Row::Taken, _) => return money(&self.scenario.currency, difference, (high - low) / 2.0).replace("under ", ""),
-            (Row::Value, Some(base)) => 100.0 / base,
-            (Row::Value | Row::Wait | Row::Long | Row::Blockers, _) => 1.0,
+            (Criterion::Taken, _) => return money(&self.scenario.currency, difference, (high - low) / 2.0).replace("under ", ""),
+            (Criterion::Value, Some(base)) => 100.0 / base,
+            (Criterion::Value | Criterion::Wait | Criterion::Long | Criterion::Blockers, _) => 1.0,
             _ => 100.0,
         };
         let size = factor * low.abs().max(high.abs());
@@ -63,11 +63,11 @@ impl<'t> Wording<'t> {
     pub fn difference(&self, contrast: &Contrast) -> String {
         let words = match contrast.row {
             // The draft does net harm, and a percentage beyond the whole would only puzzle.
-            Row::Value if self.value_base.is_some() && contrast.paired.b < 0.0 => return "over 100 % less".to_owned(),
-            Row::Value if self.value_base.is_some() => ["% less", "% more"],
-            Row::Taken | Row::Value => ["less", "more"],
-            Row::Wait | Row::Long => ["days shorter", "days longer"],
-            Row::Blockers => ["fewer", "more"],
+            Criterion::Value if self.value_base.is_some() && contrast.paired.b < 0.0 => return "over 100 % less".to_owned(),
+            Criterion::Value if self.value_base.is_some() => ["% less", "% more"],
+            Criterion::Taken | Criterion::Value => ["less", "more"],
+            Criterion::Wait | Criterion::Long => ["days shorter", "days longer"],
+            Criterion::Blockers => ["fewer", "more"],
             _ => ["points lower", "points higher"],
         };
         let difference = contrast.paired.difference;
@@ -90,7 +90,7 @@ impl<'t> Wording<'t> {
     pub fn clause(&self, contrast: &Contrast) -> String {
         let has_audits =
             (0..self.trials.sets()).flat_map(|set| self.trials.control_values(set, "control_cost")).any(|it| it > Some(0.0));
-        let audits = if contrast.row == Row::Taken && has_audits { " and audits" } else { "" };
+        let audits = if contrast.row == Criterion::Taken && has_audits { " and audits" } else { "" };
         contrast.row.words().effect.replace("{}", &self.difference(contrast)) + audits
     }
 }

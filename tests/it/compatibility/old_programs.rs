@@ -1,4 +1,5 @@
 //! Code published with commit 1af6806, and the forms of commit 867b4b4 that must work beside it.
+#![allow(deprecated, reason = "released programs use the old names")]
 
 use folkmoot::experiment::sweep::{Bench, Instead, Job, Plan};
 use folkmoot::metrics::Value;

@@ -1,5 +1,6 @@
 //! Names the public paths that `cargo semver-checks` cannot see: hidden ones, and re-exports from one crate to another.
 //! If a path disappears, this file no longer compiles.
+#![allow(deprecated, reason = "released programs use the old names")]
 #![allow(unused_imports, reason = "importing a path is the check")]
 
 mod crate_root {

@@ -3,7 +3,7 @@
 use crate::cli::{Place, assert_same};
 use crate::stored::{exits, is_current, read, release, rows};
 use folkmoot::engine::Simulation;
-use folkmoot::plan::{Instead, Plan};
+use folkmoot::plan::{Overrides, Plan};
 use folkmoot::runs::Identity;
 use folkmoot::scenario::Scenario;
 use std::fs;
@@ -33,7 +33,7 @@ fn every_stored_scenario_and_attack_plan_runs() {
 #[test]
 fn stored_inputs_keep_their_ids() {
     let place = release(RELEASE);
-    let plan = |file: &str| Plan::load(&place.path(file), Instead::default()).unwrap_or_else(|problems| panic!("{problems}"));
+    let plan = |file: &str| Plan::load(&place.path(file), Overrides::default()).unwrap_or_else(|problems| panic!("{problems}"));
     for folder in ["run", "shock"] {
         let scenario = Scenario::load(place.path(folder).join("scenario.toml")).expect("it is valid");
         assert_eq!(place.manifest(folder)["scenario_hash"], Identity::of(&scenario.resolved).scenario, "{folder}");

@@ -1,5 +1,6 @@
 //! Uses Folkmoot as a researcher would: change one rule, run both versions under the same random numbers, compare a shipped
 //! metric and one of our own, and compute voting power. It needs no files, and no dependency but `folkmoot`.
+#![allow(deprecated, reason = "released programs use the old names")]
 
 use folkmoot::engine::Simulation;
 use folkmoot::event::{Event, Outcome};

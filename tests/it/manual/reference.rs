@@ -5,7 +5,7 @@ use super::files;
 use crate::cli::{Place, stdout};
 use crate::library::{self, Basis, Entry};
 use expect_test::expect_file;
-use folkmoot::plan::{Instead, Plan};
+use folkmoot::plan::{Overrides, Plan};
 use folkmoot::scenario::{CATALOGUE, PLACEHOLDERS, Scenario, Term};
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -150,7 +150,7 @@ fn the_reference_lists_every_shipped_file() {
             let question = if shown.contains("/gate/") {
                 Ok("Limits for `stress --gate`.".to_owned())
             } else if shown.contains("/experiments/") && !shown.contains("/organisations/") {
-                Plan::load(path, Instead::default()).map(|plan| plan.question)
+                Plan::load(path, Overrides::default()).map(|plan| plan.question)
             } else {
                 let rules = |scenario: &Scenario| folkmoot::story::rules(scenario).join(" ");
                 Scenario::load(path).map(|scenario| {

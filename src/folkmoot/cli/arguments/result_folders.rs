@@ -4,7 +4,7 @@ use crate::cli::{Failure, messages, plot_option};
 use crate::error::Error;
 use crate::experiment::origin::has_mixed_value_units;
 use crate::export::{Drawing, Plots};
-use crate::folder::{Delivery, Manifest, RUNS, State, Writer, leave, refuse_old, refuse_results};
+use crate::folder::{Delivery, Manifest, RUNS, State, Writer, refuse_old, refuse_results, write_outputs};
 use crate::scenario::{Problems, unreadable};
 use crate::tables::Tables;
 use crate::text::quoted;
@@ -76,7 +76,7 @@ pub fn write_quietly<N: AsRef<str>>(folder: &Path, files: &[(N, Vec<u8>)], force
         let hint = format!("`cp -r {} COPY` makes a writable copy", quoted(&folder.to_string_lossy()));
         messages::say(&format!("warning: no tables or plots were written into {} ({why}); {hint}", folder.display()));
     };
-    leave(folder, files, force).map_err(warn).ok().inspect(|delivery| report_set_aside(&delivery.aside))
+    write_outputs(folder, files, force).map_err(warn).ok().inspect(|delivery| report_set_aside(&delivery.aside))
 }
 
 /// Refuses a folder with results before anything runs, and one with a beginning that nobody asked to go on with.

@@ -4,7 +4,7 @@ use crate::cli::plot_option::{self, PlotsArgs};
 use crate::cli::{Failure, messages, progress::Bar, terminal::environment_variable};
 use crate::error::Error;
 use crate::experiment::sweep::{SweepRequest, SweepResults, sweep};
-use crate::experiment::{Conclusion, How};
+use crate::experiment::{Conclusion, RunOptions};
 use crate::folder::{Counts, Format, Mode};
 use std::num::NonZeroUsize;
 use std::path::Path;
@@ -64,7 +64,7 @@ pub struct FolderArgs {
 
 impl FolderArgs {
     /// With all cores, for as long as it takes.
-    pub fn how<'a>(&self, command: &'a str, out: &'a Path) -> How<'a> {
+    pub fn how<'a>(&self, command: &'a str, out: &'a Path) -> RunOptions<'a> {
         let mode = match (self.resume, self.force) {
             (true, _) => Mode::Resume,
             (_, true) => Mode::Force,
@@ -75,7 +75,7 @@ impl FolderArgs {
             FormatArg::Parquet => Format::Parquet,
         };
         let (raw, plots) = (self.series == SeriesArg::Raw, plot_option::chosen_plots());
-        How { threads: thread_count(None), format, raw, mode, plots, ..How::plainly(command, out) }
+        RunOptions { threads: thread_count(None), format, raw, mode, plots, ..RunOptions::new(command, out) }
     }
 }
 
@@ -94,8 +94,8 @@ pub struct WorkArgs {
 
 impl WorkArgs {
     /// All that it says.
-    pub fn how<'a>(&self, command: &'a str, out: &'a Path) -> How<'a> {
-        How { threads: thread_count(self.threads), limit: self.time_limit, ..self.folder_options.how(command, out) }
+    pub fn how<'a>(&self, command: &'a str, out: &'a Path) -> RunOptions<'a> {
+        RunOptions { threads: thread_count(self.threads), limit: self.time_limit, ..self.folder_options.how(command, out) }
     }
 }
 
@@ -121,7 +121,7 @@ pub fn catch_panic<T>(piece: impl FnOnce() -> T) -> Result<T, String> {
     IS_CATCHING_PANIC.store(true, Ordering::Relaxed);
     let done = std::panic::catch_unwind(std::panic::AssertUnwindSafe(piece));
     IS_CATCHING_PANIC.store(false, Ordering::Relaxed);
-    done.map_err(|payload| crate::runs::said(payload.as_ref()))
+    done.map_err(|payload| crate::runs::panic_message(payload.as_ref()))
 }
 
 /// Runs a sweep with a progress bar, and reports failed runs. Also returns whether the folder was already complete.

@@ -9,7 +9,7 @@ use super::run_options::{self, STOP};
 use super::scenario::EditOptions;
 use super::variant::{self, Files};
 use super::{EXIT_CODES, Failure, Output, brief, progress, result_folders};
-use crate::experiment::compare::{self as experiment, Contest};
+use crate::experiment::compare::{self as experiment, CompareRequest};
 use crate::folder::CHECKPOINT;
 use crate::report::{CompareReport, compared_metrics};
 use crate::scenario::MOST_RUNS;
@@ -128,7 +128,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let scenarios: Vec<_> = variants.iter().map(|variant| variant.scenario.clone()).collect();
     let metrics = compared_metrics(&variants, &args.metrics)?;
     let contest =
-        Contest { scenarios: &scenarios, metrics: &metrics, replicates, threads: run_options::thread_count(args.threads) };
+        CompareRequest { scenarios: &scenarios, metrics: &metrics, replicates, threads: run_options::thread_count(args.threads) };
     let opened = args.out.as_ref().map(|folder| contest.checkpoint(folder, args.resume)).transpose()?;
     let (mut kept, before) = opened.map_or((None, Vec::new()), |(kept, before)| (Some(kept), before));
     run_options::install_handlers();

@@ -1,7 +1,7 @@
 //! Selects the differences that matter most, and states them in the verdict that opens the text output.
 
 use crate::cli::number_format::{count, difference_suffix, display_factor, in_currency};
-use crate::experiment::brief::Row;
+use crate::experiment::brief::Criterion;
 use crate::experiment::compare::{Contrast, LEVEL, Pair};
 use crate::export::brief::alerts::describe_alerts;
 use crate::export::brief::numbers::describe_shortfall_period;
@@ -32,11 +32,11 @@ pub fn describe_findings(report: &CompareReport) -> Vec<String> {
 
 /// Returns what a metric is called: a criterion of the brief has its label, and a measure of dependence its period too.
 pub fn metric_name(report: &CompareReport, id: &str) -> String {
-    let Some(row) = Row::EVERY.iter().find(|row| row.id() == id) else { return metrics::name(id) };
+    let Some(row) = Criterion::EVERY.iter().find(|row| row.id() == id) else { return metrics::name(id) };
     let scenarios = Vec::from_iter(report.variants.iter().map(|variant| &variant.scenario));
     match row {
-        Row::Shortfall => format!("{} ({})", row.name(), describe_shortfall_period(&scenarios)),
-        Row::Dependence => {
+        Criterion::Shortfall => format!("{} ({})", row.name(), describe_shortfall_period(&scenarios)),
+        Criterion::Dependence => {
             format!("{} ({} days)", row.name(), format::short(scenarios[0].organisation.leverage.horizon.in_days()))
         }
         _ => row.name(),
@@ -76,7 +76,7 @@ fn describe_verdict(report: &CompareReport, pair: &Pair) -> String {
 
 /// Whether a difference in power or in a wait is below the threshold from which a brief counts it.
 fn is_too_small_to_count(report: &CompareReport, contrast: &Contrast) -> bool {
-    let row = [Row::Power, Row::Wait, Row::Long].into_iter().find(|row| row.id() == report.metric(contrast).id);
+    let row = [Criterion::Power, Criterion::Wait, Criterion::Long].into_iter().find(|row| row.id() == report.metric(contrast).id);
     row.zip(contrast.paired).is_some_and(|(row, paired)| paired.difference.abs() < row.threshold(0.0))
 }
 

@@ -7,7 +7,7 @@ mod text;
 use super::command_line::Line;
 use super::result_folders::{self, default_folder};
 use super::{Failure, Output, default_args, messages};
-use crate::discovery::{Criterion, Patience, Search};
+use crate::discovery::{Criterion, PeelOptions, Search};
 use crate::report::DiscoveryReport;
 use folkmoot_base::format;
 use std::path::PathBuf;
@@ -104,7 +104,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
 pub fn analyse(args: &Args) -> Result<String, Failure> {
     let tables = result_folders::open_tables(&args.folder, &[])?;
     let search = Search {
-        patience: Patience { alpha: args.alpha, least: args.min_mass },
+        patience: PeelOptions { alpha: args.alpha, least: args.min_mass },
         wanted: args.density.map_or(Criterion::Balance, Criterion::Density),
         most: args.boxes,
         held_back: args.hold_out,

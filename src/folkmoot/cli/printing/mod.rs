@@ -9,7 +9,7 @@ pub use browser::Browsers;
 
 use crate::cli::{Failure, messages, result_folders};
 use crate::error::{Error, refusal};
-use crate::folder::{Terms, folder_and_name, leave_on};
+use crate::folder::{Terms, folder_and_name, write_outputs_on};
 use browser::{BROWSER_VARIABLE, BrowserError};
 use std::ffi::OsString;
 use std::fs;
@@ -84,7 +84,7 @@ pub fn print(browsers: &Browsers, page: &Path, sheets: usize) -> Result<(), Fail
         false => Err(refusal(page, "a page that has changed meanwhile", "the page that was printed", "repeat the command")),
     };
     let terms = Terms { force: true, check: Some(&check), ..Terms::default() };
-    result_folders::report_set_aside(&leave_on(folder_and_name(page).0, &files, &terms)?.aside);
+    result_folders::report_set_aside(&write_outputs_on(folder_and_name(page).0, &files, &terms)?.aside);
     messages::say(&format!("printed: {}{also}", page.with_file_name(PRINTED_FILES[0]).display()));
     Ok(())
 }

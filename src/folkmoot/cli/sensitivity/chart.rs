@@ -3,9 +3,9 @@
 use super::text;
 use crate::cli::number_format::{difference_suffix, display_factor, prefixed};
 use crate::experiment::sensitivity::{Dependence, Sensitivity};
-use crate::export::{Beside, Chart, Influence, Picture, Ranking};
+use crate::export::{Chart, Influence, Picture, Ranking, RankingDetail};
 use crate::metrics::name;
-use crate::plan::Way;
+use crate::plan::DesignKind;
 use crate::stats::sensitivity::Measure;
 use crate::text::capital;
 
@@ -34,7 +34,7 @@ fn plot_title(answer: &Sensitivity) -> String {
     )
 }
 
-fn outcome_panel(answer: &Sensitivity, finding: &Dependence) -> (Ranking<Influence>, Option<Beside>) {
+fn outcome_panel(answer: &Sensitivity, finding: &Dependence) -> (Ranking<Influence>, Option<RankingDetail>) {
     let factor = display_factor(text::estimate_unit(answer, finding));
     let unit = prefixed(", ", difference_suffix(finding.unit()).trim());
     let dots = |measure: Measure, floor: Option<Measure>| {
@@ -49,28 +49,29 @@ fn outcome_panel(answer: &Sensitivity, finding: &Dependence) -> (Ranking<Influen
     };
     let rows = dots(text::design_measures(&answer.way)[0].0, Some(Measure::Floor));
     let (what, beside) = match answer.way {
-        Way::Walks(_) => {
+        DesignKind::Walks(_) => {
             let spread = |input: &usize| {
                 let [size, spread] = [Measure::MuStar, Measure::Sigma].map(|measure| finding.of(Some(*input), measure));
                 Some((answer.inputs[*input].name.clone(), factor * size?.value, factor * spread?.value))
             };
             let spreads: Vec<(String, f64, f64)> = finding.ranking.iter().filter_map(spread).collect();
-            let beside = Beside::Spread(format!("spread of the effects (sigma{unit}): bends, or depends on others"), spreads);
+            let beside =
+                RankingDetail::Spread(format!("spread of the effects (sigma{unit}): bends, or depends on others"), spreads);
             (format!("mean size of the effect over the whole range (mu*{unit})"), beside)
         }
-        Way::Blocks => {
-            let alone = Beside::Dots("% of the variance, alone (first order)".to_owned(), dots(Measure::FirstOrder, None));
+        DesignKind::Blocks => {
+            let alone = RankingDetail::Dots("% of the variance, alone (first order)".to_owned(), dots(Measure::FirstOrder, None));
             ("% of the variance, with others (total order)".to_owned(), alone)
         }
-        Way::Given => {
+        DesignKind::Given => {
             let rank = dots(Measure::Prcc, Some(Measure::PrccFloor));
-            let beside = Beside::Dots("partial rank correlation, others held".to_owned(), rank);
+            let beside = RankingDetail::Dots("partial rank correlation, others held".to_owned(), rank);
             ("distance between distributions (PAWN)".to_owned(), beside)
         }
     };
     let there = match &beside {
-        Beside::Dots(_, dots) => !dots.is_empty(),
-        Beside::Spread(_, spreads) => !spreads.is_empty(),
+        RankingDetail::Dots(_, dots) => !dots.is_empty(),
+        RankingDetail::Spread(_, spreads) => !spreads.is_empty(),
     };
     let note = if finding.at.is_empty() { finding.metric.definition.clone() } else { format!("where {}", finding.at) };
     let heading = capital(&name(&finding.metric.id));

@@ -4,12 +4,12 @@ use super::{Args, chart, text};
 use crate::cli::command_line::{Line, file_name};
 use crate::cli::result_folders::{self, default_folder};
 use crate::cli::{Failure, Output, messages, plot_option, run_options};
-use crate::experiment::How;
+use crate::experiment::RunOptions;
 use crate::experiment::estimates::sensitivity as table;
 use crate::experiment::sensitivity::{foresee, sensitivity};
 use crate::experiment::sweep::SweepRequest;
 use crate::folder::{Mode, SENSITIVITY};
-use crate::plan::{Instead, Plan};
+use crate::plan::{Overrides, Plan};
 use crate::report::SensitivityReport;
 use std::path::Path;
 use std::process::ExitCode;
@@ -59,13 +59,13 @@ fn analyse_sweep_folder(folder: &Path, asked: &[String], json: bool, again: &str
 /// # Errors
 /// As [`run_on_folder`], and what is wrong with the experiment.
 pub fn run_on_experiment(args: &Args) -> Result<ExitCode, Failure> {
-    let plan = Plan::load(&args.target, Instead { seed: args.seed, replicates: args.replicates })?;
+    let plan = Plan::load(&args.target, Overrides { seed: args.seed, replicates: args.replicates })?;
     crate::cli::scenario::warn(&plan.warnings);
     foresee(&args.target, &plan, &args.metrics)?;
     let out = args.out.clone().unwrap_or_else(|| Path::new("output").join(&plan.name));
     let command = Line::sweep(&file_name(&args.target), args.seed, args.replicates).0;
     let (threads, mode) = (run_options::thread_count(args.threads), if args.force { Mode::Force } else { Mode::Resume });
-    let how = How { threads, mode, plots: plot_option::chosen_plots(), ..How::plainly(&command, &out) };
+    let how = RunOptions { threads, mode, plots: plot_option::chosen_plots(), ..RunOptions::new(&command, &out) };
     let request = SweepRequest { plan: &plan, shard: None, parts: None, how };
     let hint = if args.force { "run the same command without `--force` to continue" } else { "run the same command to continue" };
     let (finished, _) = run_options::run_sweep(&request, hint)?;

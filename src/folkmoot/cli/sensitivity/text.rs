@@ -3,7 +3,7 @@
 use crate::cli::number_format::{aligned_table, difference_suffix, distinct, more_line, prefixed, value};
 use crate::experiment::sensitivity::{Dependence, Sensitivity};
 use crate::metrics::Unit;
-use crate::plan::Way;
+use crate::plan::DesignKind;
 use crate::report::sensitivity::{describe_finding, finding_warnings, interval_text};
 use crate::stats::sensitivity::{Estimate, Measure};
 use folkmoot_base::format;
@@ -34,9 +34,9 @@ pub fn describe_method(answer: &Sensitivity) -> String {
     let (k, runs) = (answer.inputs.len(), answer.swept.manifest.runs.total());
     let settings = answer.findings.iter().filter(|finding| finding.metric.id == answer.findings[0].metric.id).count();
     let (method, of) = match &answer.way {
-        Way::Walks(_) => ("Morris screening", "over"),
-        Way::Blocks => ("Sobol' indices", "of"),
-        Way::Given => ("PAWN and partial rank correlation", "of"),
+        DesignKind::Walks(_) => ("Morris screening", "over"),
+        DesignKind::Blocks => ("Sobol' indices", "of"),
+        DesignKind::Given => ("PAWN and partial rank correlation", "of"),
     };
     let (size, what) = answer.size;
     let settings = if settings > 1 { format!(", under each of {settings} settings") } else { String::new() };
@@ -45,31 +45,33 @@ pub fn describe_method(answer: &Sensitivity) -> String {
 }
 
 /// The measures of a design, with their column headings; inputs are ranked by the first.
-pub fn design_measures(way: &Way) -> &'static [(Measure, &'static str)] {
+pub fn design_measures(way: &DesignKind) -> &'static [(Measure, &'static str)] {
     const NOISE_LABEL: (Measure, &str) = (Measure::Floor, "noise");
     match way {
-        Way::Walks(_) => &[(Measure::MuStar, "mu*"), (Measure::Mu, "mu"), (Measure::Sigma, "sigma"), NOISE_LABEL],
-        Way::Blocks => &[(Measure::TotalOrder, "total"), (Measure::FirstOrder, "alone"), NOISE_LABEL],
-        Way::Given => &[(Measure::Pawn, "PAWN"), NOISE_LABEL, (Measure::Prcc, "rank correlation"), (Measure::PrccFloor, "noise")],
+        DesignKind::Walks(_) => &[(Measure::MuStar, "mu*"), (Measure::Mu, "mu"), (Measure::Sigma, "sigma"), NOISE_LABEL],
+        DesignKind::Blocks => &[(Measure::TotalOrder, "total"), (Measure::FirstOrder, "alone"), NOISE_LABEL],
+        DesignKind::Given => {
+            &[(Measure::Pawn, "PAWN"), NOISE_LABEL, (Measure::Prcc, "rank correlation"), (Measure::PrccFloor, "noise")]
+        }
     }
 }
 
 /// What estimates are in.
 pub fn estimate_unit(answer: &Sensitivity, finding: &Dependence) -> Unit {
     match answer.way {
-        Way::Walks(_) => finding.unit(),
-        Way::Blocks => Unit::Share,
-        Way::Given => Unit::Score,
+        DesignKind::Walks(_) => finding.unit(),
+        DesignKind::Blocks => Unit::Share,
+        DesignKind::Given => Unit::Score,
     }
 }
 
 fn outcome_table(answer: &Sensitivity, finding: &Dependence) -> String {
     let unit = estimate_unit(answer, finding);
     let what = match answer.way {
-        Way::Walks(_) if difference_suffix(unit).is_empty() => "in its unit over the whole range of an input".to_owned(),
-        Way::Walks(_) => format!("{} over the whole range of an input", difference_suffix(unit).trim()),
-        Way::Blocks => "% of its variance".to_owned(),
-        Way::Given => "PAWN from 0 to 1, rank correlation from -1 to 1".to_owned(),
+        DesignKind::Walks(_) if difference_suffix(unit).is_empty() => "in its unit over the whole range of an input".to_owned(),
+        DesignKind::Walks(_) => format!("{} over the whole range of an input", difference_suffix(unit).trim()),
+        DesignKind::Blocks => "% of its variance".to_owned(),
+        DesignKind::Given => "PAWN from 0 to 1, rank correlation from -1 to 1".to_owned(),
     };
     let at = prefixed(", where ", &finding.at);
     let (columns, (all, parts)) = (design_measures(&answer.way), answer.size);

@@ -4,7 +4,7 @@ use super::text::{Renderer, paragraph, plan_text, verb, with_interval};
 use crate::cli::command_line::Line;
 use crate::cli::number_format::{aligned_table, header_row};
 use crate::story::words::joined;
-use crate::stress::{Attack, Holes, Mean, Remedies, Remedy};
+use crate::stress::{Attack, Mean, Remedies, Remedy, Vulnerabilities};
 use crate::text::capital;
 use crate::units::Money;
 use folkmoot_base::format::{percent, short};
@@ -20,7 +20,7 @@ pub fn name(remedy: &Remedy) -> String {
 }
 
 impl Renderer<'_> {
-    pub(super) fn render_rule_changes(&self, holes: &Holes, remedies: &Remedies) -> String {
+    pub(super) fn render_rule_changes(&self, holes: &Vulnerabilities, remedies: &Remedies) -> String {
         let mut text = format!("\n{}\n", self.describe_best_changes(holes, remedies));
         let share = |share: Option<Mean>| share.map_or_else(|| "-".to_owned(), |share| percent(share.mean));
         let row = |(letter, remedy): (String, &Remedy)| {
@@ -77,7 +77,7 @@ impl Renderer<'_> {
     }
 
     /// Describes the single change that helps most, and the package that helps more.
-    fn describe_best_changes(&self, holes: &Holes, remedies: &Remedies) -> String {
+    fn describe_best_changes(&self, holes: &Vulnerabilities, remedies: &Remedies) -> String {
         let single = remedies.changes.iter().find(|remedy| remedy.helps());
         let package = if single.is_some() {
             "A package of changes helps more"
@@ -125,7 +125,7 @@ impl Renderer<'_> {
     }
 
     /// Describes a change, what it costs, and what the adversary does then.
-    fn describe_change(&self, holes: &Holes, remedies: &Remedies, best: &Remedy, opening: &str) -> String {
+    fn describe_change(&self, holes: &Vulnerabilities, remedies: &Remedies, best: &Remedy, opening: &str) -> String {
         let damage = |remedy: &Remedy| remedy.new_plans[0].as_ref().map_or(0.0, |new| new.damage.mean);
         let warning = if damage(best) > 0.75 * damage(&remedies.baseline) { ", but most of the damage remains" } else { "" };
         let mut text = format!("{opening}{warning}. {}. ", name(best));
@@ -173,7 +173,7 @@ impl Renderer<'_> {
 }
 
 /// Names the attacks whose damage the change does not halve; empty if there are none.
-fn describe_unmitigated(holes: &Holes, remedy: &Remedy) -> String {
+fn describe_unmitigated(holes: &Vulnerabilities, remedy: &Remedy) -> String {
     let open = |((hole, left), n): ((&Attack, &Option<Mean>), usize)| {
         let left = left.filter(|left| 2.0 * left.mean > hole.damage.mean)?;
         Some(format!("attack {n} ({} instead of {})", percent(left.mean), percent(hole.damage.mean)))
@@ -183,7 +183,7 @@ fn describe_unmitigated(holes: &Holes, remedy: &Remedy) -> String {
 }
 
 /// Lists the best change against each attack, if the adversary does not adapt.
-fn best_mitigations(holes: &Holes, remedies: &Remedies) -> String {
+fn best_mitigations(holes: &Vulnerabilities, remedies: &Remedies) -> String {
     let mut text = "\nBest mitigation for each attack, if the adversary does not adapt:\n".to_owned();
     for ((hole, patch), n) in holes.holes.iter().zip(&remedies.patches).zip(1..) {
         let words = match patch {

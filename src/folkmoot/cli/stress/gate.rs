@@ -4,7 +4,7 @@ use super::tables;
 use super::text::{Renderer, describe_success, not_simulated, paragraph, plan_text, verb, with_interval};
 use crate::cli::Output;
 use crate::report::stress::{Limits, StressReport};
-use crate::stress::{LimitState, Ruling, Terms};
+use crate::stress::{LimitState, Ruling, SearchOptions};
 use crate::text::number;
 use folkmoot_base::format::{self, percent};
 use std::process::ExitCode;
@@ -24,7 +24,7 @@ impl<'a> Renderer<'a> {
         if !self.terms.moves.is_empty() {
             caveat += &format!(" Only these moves were allowed: {}.", self.terms.moves.join(", "));
         }
-        if self.terms.runs < Terms::usual(self.scenario).runs {
+        if self.terms.runs < SearchOptions::usual(self.scenario).runs {
             caveat += " With fewer `--runs` than the default, a broken limit may appear to hold.";
         }
         let text = format!("{}: {n_held} of {} limits hold\n{each}\n{}", report.scenario, rulings.len(), paragraph(&caveat, ""));

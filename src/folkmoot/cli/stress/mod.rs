@@ -15,7 +15,7 @@ use crate::folder::{Checkpoint, Subject};
 use crate::report::stress::{Attacks, StressReport, check_limits, search_with_preview};
 use crate::runs::{MODEL_VERSION, sha256};
 use crate::scenario::{MOST_MONEY, Scenario, has_two_meanings, unambiguous_form};
-use crate::stress::{Attack, Gate, Goal, Halt, Holes, Lab, Terms};
+use crate::stress::{Attack, Gate, Goal, Halt, PlanEvaluator, SearchOptions, Vulnerabilities};
 use crate::units::Money;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use serde_json::json;
@@ -121,8 +121,9 @@ pub(super) const CHECKPOINT_FILE: &str = "stress.partial";
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     args.supervisor.start();
     let scenario = &scenario::load(&args.scenario, &scenario::with_seed(&args.sets, args.seed))?;
-    let runs = args.runs.unwrap_or(Terms::usual(scenario).runs);
-    let terms = &Terms { goal: args.goal, budget: args.budget, moves: args.moves.clone(), runs, replicates: args.replicates };
+    let runs = args.runs.unwrap_or(SearchOptions::usual(scenario).runs);
+    let terms =
+        &SearchOptions { goal: args.goal, budget: args.budget, moves: args.moves.clone(), runs, replicates: args.replicates };
     let gate = args.gate.as_deref().map(Gate::read).transpose()?;
     match &gate {
         Some(gate) => gate.limits.iter().try_for_each(|limit| limit.terms(terms).check(scenario))?,
@@ -140,13 +141,13 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let changes = if args.no_changes { 0 } else { 7 * runs + 200 * terms.replicates };
     let bar = progress::approximate_bar(gate.as_ref().map_or(runs + changes, |gate| runs * gate.limits.len() as u64));
     let progress = |runs: u64| bar.set_position(runs);
-    let mut lab =
-        Lab::new(scenario, run_options::thread_count(args.threads), &STOP, &progress)?.with_journal(&mut journal, earlier);
+    let mut lab = PlanEvaluator::new(scenario, run_options::thread_count(args.threads), &STOP, &progress)?
+        .with_journal(&mut journal, earlier);
     let files = [args.scenario.file_name().unwrap_or_default().as_ref(), args.scenario.as_path()];
     let [plot_command, command] = &files.map(|file| reproducing_command(args, file, scenario, terms).0);
     let renderer = Renderer { scenario, terms, folder, plot_command, command, json: args.json };
     // If standard output is closed, printing the rest of the report fails too and reports it.
-    let print_attacks = |attacks: &Holes, n_runs| {
+    let print_attacks = |attacks: &Vulnerabilities, n_runs| {
         if !args.json {
             _ = bar.suspend(|| messages::print(&renderer.render_attacks(attacks, n_runs)));
         }
@@ -177,13 +178,13 @@ fn render_search_output<'a>(renderer: &Renderer<'a>, report: &StressReport<Attac
     output.picture("loss", renderer.loss_plot(remedies)).picture("errors", renderer.error_rates_plot(remedies))
 }
 
-fn reproducing_command(args: &Args, file: &Path, scenario: &Scenario, terms: &Terms) -> Line {
+fn reproducing_command(args: &Args, file: &Path, scenario: &Scenario, terms: &SearchOptions) -> Line {
     let goal = Goal::ALL.iter().filter(|(_, goal)| *goal == terms.goal && *goal != Goal::Money).map(|(word, _)| word);
     let line =
         Line::new("stress").words([file.display()]).sets(&args.sets).option("--gate", args.gate.as_deref().map(Path::display));
     let line = line.option("--goal", goal).option("--budget", terms.budget.map(Money::major)).list("--moves", &terms.moves);
     let line = line.flag("--no-changes", args.no_changes).option("--seed", [scenario.seed]).option("--runs", [terms.runs]);
-    line.option("--replicates", Some(terms.replicates).filter(|n| *n != Terms::usual(scenario).replicates))
+    line.option("--replicates", Some(terms.replicates).filter(|n| *n != SearchOptions::usual(scenario).replicates))
 }
 
 fn goal_parser() -> impl TypedValueParser<Value = Goal> {

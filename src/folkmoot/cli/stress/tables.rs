@@ -6,13 +6,13 @@ use crate::cli::Output;
 use crate::cli::command_line::Line;
 use crate::cli::number_format::header_row;
 use crate::folder::csv_table;
-use crate::stress::{Attack, Holes, Mean, Remedies, Remedy};
+use crate::stress::{Attack, Mean, Remedies, Remedy, Vulnerabilities};
 use std::path::Path;
 
 pub const ATTACKS: &str = "attacks.csv";
 const CHANGES_FILE: &str = "changes.csv";
 
-pub fn attach<'a>(output: Output<'a>, holes: &Holes, remedies: Option<&Remedies>) -> Output<'a> {
+pub fn attach<'a>(output: Output<'a>, holes: &Vulnerabilities, remedies: Option<&Remedies>) -> Output<'a> {
     let mut attacks: Vec<(String, &Attack)> =
         holes.holes.iter().zip(1..).map(|(attack, n)| (format!("attack-{n}"), attack)).collect();
     let others = [("best-try", &holes.best_try), ("cheapest", &holes.cheapest), ("own", &holes.own)];

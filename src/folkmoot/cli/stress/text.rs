@@ -7,7 +7,9 @@ use crate::cli::trace_text::wrapped_after;
 use crate::report::stress::StressReport;
 use crate::scenario::Scenario;
 use crate::story::words::list;
-use crate::stress::{Attack, Coalition, Goal, Holes, Mean, StageBound, Terms, has_changes_or_open_groups, two_digits};
+use crate::stress::{
+    Attack, Coalition, Goal, Mean, SearchOptions, StageBound, Vulnerabilities, has_changes_or_open_groups, two_digits,
+};
 use crate::text::{capital, count, number};
 use crate::units::Money;
 use folkmoot_base::format::{self, percent, short};
@@ -15,7 +17,7 @@ use folkmoot_base::format::{self, percent, short};
 /// The context for rendering a stress report as text and plots.
 pub struct Renderer<'a> {
     pub scenario: &'a Scenario,
-    pub terms: &'a Terms,
+    pub terms: &'a SearchOptions,
     pub folder: &'a std::path::Path,
     /// The command that reproduces the report.
     pub command: &'a str,
@@ -38,7 +40,7 @@ impl<'a> Renderer<'a> {
     }
 
     /// Describes the worst attack, lists all attacks in a table, and gives the cheapest success.
-    pub(super) fn render_attacks(&self, found: &Holes, n_runs: u64) -> String {
+    pub(super) fn render_attacks(&self, found: &Vulnerabilities, n_runs: u64) -> String {
         let days = self.scenario.clock.days(self.scenario.horizon);
         let budget = self.terms.budget.map_or_else(String::new, |most| format!(", adversary's budget {}", self.fmt_money(most)));
         let mut text = format!("{} over {days} days, {} at stake{budget}\n\n", self.scenario.name, self.approx(found.funds));
@@ -114,7 +116,7 @@ impl<'a> Renderer<'a> {
         format!("  Trace:    {}\n  Replay:   {}\n", trace.0, run.0)
     }
 
-    fn attack_table(&self, found: &Holes) -> String {
+    fn attack_table(&self, found: &Vulnerabilities) -> String {
         let day = |day: Option<f64>| day.map_or_else(|| "usually never".to_owned(), |day| format!("day {}", number(day.floor())));
         let row = |(attack, n): (&Attack, usize)| {
             let (damage, price) = (with_interval(attack.damage, ""), self.approx(attack.price.mean));
@@ -135,7 +137,7 @@ impl<'a> Renderer<'a> {
     }
 
     /// Lists the cost of buying each stage, the assumptions, and what was not tried.
-    pub(super) fn render_caveats(&self, found: &Holes, bounds: &[StageBound]) -> String {
+    pub(super) fn render_caveats(&self, found: &Vulnerabilities, bounds: &[StageBound]) -> String {
         let row = |bound: &StageBound| {
             let cell = |coalition: Option<Coalition>| match coalition {
                 None => "not decided by seats".to_owned(),

@@ -48,10 +48,10 @@ mod text;
 use super::command_line::{Line, file_name};
 use super::run_options::{self, WorkArgs};
 use super::{EXIT_CODES, Failure, Output, messages};
-use crate::experiment::How;
+use crate::experiment::RunOptions;
 use crate::experiment::sweep::{self, SweepRequest};
 use crate::folder::{Mode, SHARDS, refuse_format};
-use crate::plan::{Instead, Plan, Shard};
+use crate::plan::{Overrides, Plan, Shard};
 use crate::report::DryRunReport;
 use crate::scenario::MOST_RUNS;
 use std::path::{Path, PathBuf};
@@ -184,7 +184,7 @@ pub struct Args {
 /// # Errors
 /// What is wrong with the experiment, its scenario, a point, the folder or the machine.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
-    let plan = Plan::load(&args.experiment, Instead { seed: args.seed, replicates: args.replicates })?;
+    let plan = Plan::load(&args.experiment, Overrides { seed: args.seed, replicates: args.replicates })?;
     super::scenario::warn(&plan.warnings);
     execution::check_cases(&plan, &args.experiment)?;
     if args.dry_run {
@@ -216,7 +216,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let how = args.running.how(&command, &out);
     // A part that was lost is run again by the same line.
     let mode = if args.shard.is_some() && how.mode == Mode::Fresh { Mode::Resume } else { how.mode };
-    let request = SweepRequest { plan: &plan, shard: args.shard, parts: None, how: How { mode, ..how } };
+    let request = SweepRequest { plan: &plan, shard: args.shard, parts: None, how: RunOptions { mode, ..how } };
     let again = Line::sweep(&args.experiment.to_string_lossy(), args.seed, args.replicates).out(args.out.as_deref()).0;
     execution::execute(&request, args.json, &again)
 }

@@ -6,7 +6,7 @@
 
 use crate::cli::{Failure, NewFiles, messages, plot_option, result_folders};
 use crate::export::{Picture, Plots};
-use crate::folder::{Terms, leave_on};
+use crate::folder::{Terms, write_outputs_on};
 use serde::Serialize;
 use std::path::Path;
 use std::process::ExitCode;
@@ -86,7 +86,7 @@ impl<'a> Output<'a> {
         self.draw();
         let files = Vec::from_iter(self.files.iter().map(|(name, bytes)| (name.as_str(), bytes.as_slice())));
         let check = || self.claim.as_ref().map_or(Ok(()), NewFiles::check);
-        let delivery = leave_on(folder, &files, &Terms { force: true, earlier: self.earlier, check: Some(&check) })?;
+        let delivery = write_outputs_on(folder, &files, &Terms { force: true, earlier: self.earlier, check: Some(&check) })?;
         result_folders::report_set_aside(&delivery.aside);
         if self.claim.is_some() {
             self.print()?;

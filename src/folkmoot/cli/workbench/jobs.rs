@@ -10,7 +10,7 @@ use crate::export::brief::report::MAX_NAME_LENGTH;
 use crate::folder::{Existing, Writer, write_new};
 use crate::report::command_line::{Line, with_seed};
 use crate::scenario::portable;
-use crate::stress::Terms;
+use crate::stress::SearchOptions;
 use folkmoot_workbench::edit::{apply, quoted};
 use folkmoot_workbench::editor;
 use folkmoot_workbench::rejection::Rejection;
@@ -119,7 +119,7 @@ fn stress_arguments(pair: &Pair, out: &Path) -> Result<Vec<String>, Rejection> {
     let is_same = folder::contains(&file) && file.is_file() && std::fs::read(&file).is_ok_and(|old| old == text.as_bytes());
     let can_resume = is_same && out.join(crate::cli::stress::CHECKPOINT_FILE).exists();
     write_new(&file, text.as_bytes())?;
-    let goal = if Terms::usual(&draft.scenario).check(&draft.scenario).is_ok() { "money" } else { "harm" };
+    let goal = if SearchOptions::usual(&draft.scenario).check(&draft.scenario).is_ok() { "money" } else { "harm" };
     Ok([file.display().to_string().as_str(), "--goal", goal, if can_resume { "--resume" } else { "--force" }]
         .map(str::to_owned)
         .to_vec())

@@ -3,7 +3,7 @@
 //! Every scenario parameter that is not a rule belongs to one question. A question's parameters are varied together, in every
 //! rule set that has them.
 
-use super::questions::{Asker, KNOWN_PATHS, MANY, MUCH, QUESTIONS, Question, SHARE};
+use super::questions::{KNOWN_PATHS, MANY, MUCH, QUESTIONS, Question, Respondent, SHARE};
 use crate::experiment::tornado::{Direction, moved_together};
 use crate::runs::variants::Variant;
 use folkmoot_base::text::is_plural;
@@ -26,7 +26,7 @@ pub struct Assumption {
     /// A supposition, with `{}` for the answer.
     pub when: String,
     /// Who asks it.
-    pub asker: Asker,
+    pub asker: Respondent,
     /// Words for what was assumed: `as assumed`, `three (assumed)`.
     pub assumed: String,
     /// Steps below the assumption, the lowest first.
@@ -67,7 +67,7 @@ pub fn questions(scenarios: &[Scenario], numbers: &[Vec<Parameter>], deciding: &
         let own: Vec<Vec<&Parameter>> = left.iter().map(|left| left.iter().copied().filter(has_name).collect()).collect();
         let name = format!("\u{201c}{}\u{201d}", name.replace('_', " "));
         let texts = [format!("How high is {name}?"), format!("{name} is {{}}")];
-        drafts.push((texts, own, ["half as high", "twice as high"], Asker::Modeller));
+        drafts.push((texts, own, ["half as high", "twice as high"], Respondent::Modeller));
     }
     all.par_extend(
         drafts.into_par_iter().with_max_len(1).filter_map(|(texts, own, words, asker)| {
@@ -113,7 +113,7 @@ fn merit_question(scenarios: &[Scenario]) -> Option<Assumption> {
     Some(Assumption {
         ask: "How much do people believe in the proposed changes?".to_owned(),
         when: "people believe {} in the proposed changes".to_owned(),
-        asker: Asker::Member,
+        asker: Respondent::Member,
         assumed: "as assumed".to_owned(),
         below: step("less", -1.0)?,
         above: step("more", 1.0)?,
@@ -182,7 +182,14 @@ fn build_assumption(
     let [below, above] =
         [(Direction::Half, words[0]), (Direction::Double, words[1])].map(|side| step(side).into_iter().collect::<Vec<_>>());
     let assumed = own.as_ref().map_or_else(|| "as assumed".to_owned(), |own| format!("{own} (assumed)"));
-    (!below.is_empty() || !above.is_empty()).then_some(Assumption { ask, when, asker: Asker::Modeller, assumed, below, above })
+    (!below.is_empty() || !above.is_empty()).then_some(Assumption {
+        ask,
+        when,
+        asker: Respondent::Modeller,
+        assumed,
+        below,
+        above,
+    })
 }
 
 /// How well each group understands that has the last word on most under a rule set: everybody may be wrong as often without a difference
@@ -202,7 +209,7 @@ fn competence_questions(scenarios: &[Scenario], numbers: &[Vec<Parameter>], deci
         let ask = format!("How much of a request {does} the {people} understand?");
         let when = format!("the {people}{part} understand{s} {{}} of a request");
         let question = build_assumption([ask, when], scenarios, &own, SHARE)?;
-        Some(Assumption { asker: Asker::Member, ..question })
+        Some(Assumption { asker: Respondent::Member, ..question })
     };
     groups.into_iter().filter_map(asked).collect()
 }
@@ -263,7 +270,7 @@ fn insider_count_question(scenarios: &[Scenario]) -> Option<Assumption> {
     Some(Assumption {
         ask: format!("How many{of} steal in the test?"),
         when: format!("{{}}{of} are dishonest"),
-        asker: Asker::Board,
+        asker: Respondent::Board,
         assumed: if is_one_number { format!("{} (assumed)", words(seats)) } else { "as assumed".to_owned() },
         below: steps(&|n| n < seats),
         above: steps(&|n| n > seats && seats < count),

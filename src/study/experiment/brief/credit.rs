@@ -1,7 +1,7 @@
 //! Decides which leads earn credit. An organisation that does little looks good on many criteria: it funds few bad ideas, keeps
 //! its money, and needs no funder. `brief`, `compare` and the workbench all ask here before they call a rule set better.
 
-use super::row::Row;
+use super::criterion::Criterion;
 use folkmoot_base::dice::Distribution;
 use folkmoot_base::rules::Exit;
 use folkmoot_model::scenario::{Dues, Group, Income, Pays, Scenario, Tranches};
@@ -86,25 +86,26 @@ impl Funding {
 /// What is known of the rule sets, each identified by its index.
 pub(crate) struct Evidence<'a> {
     /// Whether the first of two rule sets is worse on a criterion by enough to count, for whatever reason.
-    pub is_behind: &'a dyn Fn(Row, [usize; 2]) -> bool,
+    pub is_behind: &'a dyn Fn(Criterion, [usize; 2]) -> bool,
     /// A rule set's mean of a criterion.
-    pub mean: &'a dyn Fn(usize, Row) -> Option<f64>,
+    pub mean: &'a dyn Fn(usize, Criterion) -> Option<f64>,
     pub fundings: &'a [Funding],
 }
 
 impl Evidence<'_> {
     /// The criteria that are asked about, besides that of the lead itself.
-    pub const ROWS: [Row; 5] = [Row::Quorum, Row::RunsOut, Row::Open, Row::Value, Row::Stopped];
+    pub const ROWS: [Criterion; 5] =
+        [Criterion::Quorum, Criterion::RunsOut, Criterion::Open, Criterion::Value, Criterion::Stopped];
 
     /// Returns why a lead over a rival would earn no credit; `None` if it would. Without a `row`, the lead is in a metric that no
     /// criterion resembles.
-    pub fn no_credit(&self, row: Option<Row>, [leader, rival]: [usize; 2]) -> Option<NoCredit> {
-        use Row::*;
+    pub fn no_credit(&self, row: Option<Criterion>, [leader, rival]: [usize; 2]) -> Option<NoCredit> {
+        use Criterion::*;
         if hardly_ever_has_quorum((self.mean)(leader, Quorum)) {
             return Some(NoCredit::MissesQuorum);
         }
-        let lags = |row: Row| (self.is_behind)(row, [leader, rival]);
-        let leads = |row: Row| (self.is_behind)(row, [rival, leader]);
+        let lags = |row: Criterion| (self.is_behind)(row, [leader, rival]);
+        let leads = |row: Criterion| (self.is_behind)(row, [rival, leader]);
         let is_starved = || lags(RunsOut) && lags(Value);
         let is_helped_by_lack_of_money = match row {
             Some(Harmful | Paid | Open | Wait | Long | Dependence | Shortfall) => lags(RunsOut),
@@ -141,24 +142,24 @@ impl Evidence<'_> {
 }
 
 /// Returns the criterion whose rules of credit apply to a metric: its own, or one that doing less improves in the same way.
-pub(crate) fn criterion_like(metric: &str) -> Option<Row> {
-    const BY_PREFIX: [(&str, Row); 14] = [
-        ("delay_", Row::Wait),
-        ("delivery_delay_", Row::Wait),
-        ("backlog", Row::Wait),
-        ("idle_share", Row::Wait),
-        ("governance_hours_", Row::Wait),
-        ("harm_passed_", Row::Harmful),
-        ("dependency_", Row::Dependence),
-        ("runway_days", Row::RunsOut),
-        ("drained_share", Row::Taken),
-        ("net_loss", Row::Taken),
-        ("captured", Row::Taken),
-        ("purpose_distance", Row::Harmful),
-        ("cell_drift", Row::Harmful),
-        ("lapsed_share", Row::Stopped),
+pub(crate) fn criterion_like(metric: &str) -> Option<Criterion> {
+    const BY_PREFIX: [(&str, Criterion); 14] = [
+        ("delay_", Criterion::Wait),
+        ("delivery_delay_", Criterion::Wait),
+        ("backlog", Criterion::Wait),
+        ("idle_share", Criterion::Wait),
+        ("governance_hours_", Criterion::Wait),
+        ("harm_passed_", Criterion::Harmful),
+        ("dependency_", Criterion::Dependence),
+        ("runway_days", Criterion::RunsOut),
+        ("drained_share", Criterion::Taken),
+        ("net_loss", Criterion::Taken),
+        ("captured", Criterion::Taken),
+        ("purpose_distance", Criterion::Harmful),
+        ("cell_drift", Criterion::Harmful),
+        ("lapsed_share", Criterion::Stopped),
     ];
-    let own = Row::EVERY.iter().copied().find(|row| row.metric_id() == metric);
+    let own = Criterion::EVERY.iter().copied().find(|row| row.metric_id() == metric);
     own.or_else(|| BY_PREFIX.into_iter().find(|(prefix, _)| metric.starts_with(prefix)).map(|(_, row)| row))
 }
 
@@ -168,8 +169,8 @@ mod tests {
 
     #[test]
     fn a_lead_earns_no_credit_where_doing_less_or_lack_of_money_explains_it() {
+        use Criterion::{Failed, Harmful, Open, Power, RunsOut, Shortfall, Stopped, Taken, Value, Wait};
         use NoCredit::{DeliversLess, LeavesUndecided, RunsOutOfMoney, SpendsLess};
-        use Row::{Failed, Harmful, Open, Power, RunsOut, Shortfall, Stopped, Taken, Value, Wait};
         let funding = |notice: u32| Funding {
             pledges: Vec::new(),
             terms: vec![(Exit::resigning(folkmoot_base::units::Ticks(notice)), None, Vec::new())],
@@ -212,18 +213,18 @@ mod tests {
             [(0.9, false, Some(NoCredit::SpendsLess)), (0.9, true, None), (0.5, false, None)]
         {
             let evidence = Evidence {
-                is_behind: &|row, [of, _]| delivers_more && row == Row::Value && of == 1,
-                mean: &|_, row| (row == Row::RunsOut).then_some(runs_out),
+                is_behind: &|row, [of, _]| delivers_more && row == Criterion::Value && of == 1,
+                mean: &|_, row| (row == Criterion::RunsOut).then_some(runs_out),
                 fundings: &[],
             };
-            assert_eq!(evidence.no_credit(Some(Row::Failed), [0, 1]), expected);
+            assert_eq!(evidence.no_credit(Some(Criterion::Failed), [0, 1]), expected);
         }
     }
 
     #[test]
     fn nothing_earns_credit_once_more_than_three_meetings_in_four_miss_their_quorum() {
         let evidence = Evidence { is_behind: &|_, _| false, mean: &|set, _| Some([0.75, 0.76][set]), fundings: &[] };
-        for row in [Some(Row::Power), Some(Row::Value), None] {
+        for row in [Some(Criterion::Power), Some(Criterion::Value), None] {
             assert_eq!([[0, 1], [1, 0]].map(|pair| evidence.no_credit(row, pair)), [None, Some(NoCredit::MissesQuorum)]);
         }
     }

@@ -2,8 +2,8 @@
 //! each eliminating those that are clearly worse than another that is left, unless that one's lead earns no credit.
 
 use super::credit::{Evidence, Funding, hardly_ever_has_quorum};
+use super::criterion::{Criterion, EveryValue};
 use super::priority::Priorities;
-use super::row::{EveryValue, Row};
 
 /// A rule set does not work if it delivers less than this share of the best positive value.
 const MIN_VALUE_SHARE: f64 = 0.5;
@@ -13,15 +13,15 @@ const MIN_VALUE_SHARE: f64 = 0.5;
 pub struct Shortlist {
     /// The rule sets that no criterion eliminates; at least one.
     pub sets: Vec<usize>,
-    /// The rule sets that are out whatever the priorities, each with the reason: [`Row::Quorum`], [`Row::Failed`] or [`Row::Value`].
-    pub unworkable: Vec<(usize, Row)>,
+    /// The rule sets that are out whatever the priorities, each with the reason: [`Criterion::Quorum`], [`Criterion::Failed`] or [`Criterion::Value`].
+    pub unworkable: Vec<(usize, Criterion)>,
     /// The last criterion that eliminated any, and the best rule set that it eliminated.
-    pub(super) last_out: Option<(Row, usize)>,
+    pub(super) last_out: Option<(Criterion, usize)>,
 }
 
 impl Shortlist {
     /// Returns the only rule set that is left and the criterion that decided; `None` if several tie.
-    pub fn winner(&self) -> Option<(usize, Row)> {
+    pub fn winner(&self) -> Option<(usize, Criterion)> {
         self.last_out.filter(|_| self.sets.len() == 1).map(|(row, _)| (self.sets[0], row))
     }
 
@@ -37,24 +37,27 @@ pub(super) fn eliminate(
     priorities: Priorities,
     values: &[EveryValue],
     fundings: &[Funding],
-    counts: &dyn Fn(Row, [usize; 2], f64) -> bool,
+    counts: &dyn Fn(Criterion, [usize; 2], f64) -> bool,
 ) -> Shortlist {
     let mut shortlist = Shortlist { sets: (0..values.len()).collect(), unworkable: Vec::new(), last_out: None };
-    let cost = |row: Row, set: usize| values[set][row as usize].map(|value| if row.is_more_better() { -value } else { value });
-    let is_behind = |row: Row, [of, than]: [usize; 2]| {
+    let cost =
+        |row: Criterion, set: usize| values[set][row as usize].map(|value| if row.is_more_better() { -value } else { value });
+    let is_behind = |row: Criterion, [of, than]: [usize; 2]| {
         cost(row, of).zip(cost(row, than)).is_some_and(|(own, other)| own > other && counts(row, [of, than], own - other))
     };
-    let mean = |set: usize, row: Row| values[set][row as usize];
+    let mean = |set: usize, row: Criterion| values[set][row as usize];
     let evidence = Evidence { is_behind: &is_behind, mean: &mean, fundings };
-    let preconditions = [Row::Quorum, Row::Failed, Row::Value].map(|row| (row, true));
+    let preconditions = [Criterion::Quorum, Criterion::Failed, Criterion::Value].map(|row| (row, true));
     for (row, is_precondition) in preconditions.into_iter().chain(priorities.rows().map(|row| (row, false))) {
         let mut ranked: Vec<(usize, f64)> = shortlist.sets.iter().filter_map(|set| Some((*set, cost(row, *set)?))).collect();
         ranked.sort_by(|one, other| one.1.total_cmp(&other.1));
         let is_beaten = |(set, own): (usize, f64), (leader, least): (usize, f64)| {
             let is_worse = match row {
-                Row::Quorum => hardly_ever_has_quorum(Some(own)),
+                Criterion::Quorum => hardly_ever_has_quorum(Some(own)),
                 // The cost of value is its negative.
-                Row::Value if is_precondition => least < 0.0 && own > MIN_VALUE_SHARE * least && is_behind(row, [set, leader]),
+                Criterion::Value if is_precondition => {
+                    least < 0.0 && own > MIN_VALUE_SHARE * least && is_behind(row, [set, leader])
+                }
                 _ => is_behind(row, [set, leader]),
             };
             is_worse && evidence.no_credit(Some(row), [leader, set]).is_none()
@@ -78,8 +81,8 @@ mod tests {
     #[test]
     fn the_first_priority_with_a_difference_that_counts_decides() {
         let of = |power: f64, value: f64, wait: f64| {
-            let mut values: EveryValue = [None; Row::EVERY.len()];
-            for (row, value) in [(Row::Power, power), (Row::Value, value), (Row::Wait, wait)] {
+            let mut values: EveryValue = [None; Criterion::EVERY.len()];
+            for (row, value) in [(Criterion::Power, power), (Criterion::Value, value), (Criterion::Wait, wait)] {
                 values[row as usize] = Some(value);
             }
             values
@@ -88,19 +91,19 @@ mod tests {
             eliminate(Priorities::parse(order).expect("a valid list"), sets, &[], &|_, _, gap| gap > 0.05).winner()
         };
         let sets = [of(0.20, 3.0, 9.0), of(0.70, 5.0, 8.0), of(0.24, 4.0, 30.0)];
-        assert_eq!(winner("power", &sets), Some((2, Row::Value)), "two tie on power, and more value is better");
-        assert_eq!(winner("power,speed", &sets), Some((0, Row::Wait)));
-        assert_eq!(winner("delivery", &sets), Some((1, Row::Value)));
-        assert_eq!(winner("safety", &sets[..2]), Some((0, Row::Power)), "a priority without values is skipped");
+        assert_eq!(winner("power", &sets), Some((2, Criterion::Value)), "two tie on power, and more value is better");
+        assert_eq!(winner("power,speed", &sets), Some((0, Criterion::Wait)));
+        assert_eq!(winner("delivery", &sets), Some((1, Criterion::Value)));
+        assert_eq!(winner("safety", &sets[..2]), Some((0, Criterion::Power)), "a priority without values is skipped");
         assert_eq!(winner("power", &[of(0.20, 1.0, 9.0), of(0.24, 1.04, 9.0)]), None);
     }
 
     #[test]
     fn a_rule_set_that_does_not_work_is_out_although_it_shares_power_best() {
-        use Row::{Failed, Power, Quorum, RunsOut, Value};
+        use Criterion::{Failed, Power, Quorum, RunsOut, Value};
         // The second rule set has the better balance of power.
-        let shortlist = |rows: &[(Row, [f64; 2])]| {
-            let mut sets = [[None; Row::EVERY.len()]; 2];
+        let shortlist = |rows: &[(Criterion, [f64; 2])]| {
+            let mut sets = [[None; Criterion::EVERY.len()]; 2];
             for (row, values) in [(Power, [0.9, 0.2])].iter().chain(rows) {
                 sets.iter_mut().zip(values).for_each(|(set, value)| set[*row as usize] = Some(*value));
             }

@@ -1,6 +1,6 @@
 //! What each criterion is called. `brief`, `compare` and the workbench all read this table.
 
-use super::row::Row;
+use super::criterion::Criterion;
 
 /// The words for a criterion.
 pub struct Words {
@@ -16,7 +16,7 @@ pub struct Words {
     pub degrees: [&'static str; 2],
 }
 
-impl Row {
+impl Criterion {
     /// Returns its label, which starts with a capital.
     pub fn label(self) -> &'static str {
         self.words().label
@@ -37,7 +37,7 @@ impl Row {
     #[expect(clippy::too_many_lines, reason = "one arm for each criterion, so that the compiler finds a missing one")]
     pub fn words(self) -> Words {
         match self {
-            Row::Power => Words {
+            Criterion::Power => Words {
                 label: "Top member\u{2019}s power over spending",
                 note: "share of say that the rules give",
                 unit: "%",
@@ -45,7 +45,7 @@ impl Row {
                 comparison: "shares power over spending {} evenly",
                 degrees: ["more", "less"],
             },
-            Row::Blockers => Words {
+            Criterion::Blockers => Words {
                 label: "Groups that can block all work",
                 note: "",
                 unit: "count",
@@ -53,7 +53,7 @@ impl Row {
                 comparison: "lets {} groups block all work",
                 degrees: ["fewer", "more"],
             },
-            Row::Autonomy => Words {
+            Criterion::Autonomy => Words {
                 label: "Decisions that teams take alone",
                 note: "of their own requests",
                 unit: "% of decisions",
@@ -61,7 +61,7 @@ impl Row {
                 comparison: "lets teams decide {}",
                 degrees: ["less", "more"],
             },
-            Row::Shortfall => Words {
+            Criterion::Shortfall => Words {
                 label: "Shortfall if the largest funder leaves",
                 note: "of plans to the end of the run",
                 unit: "% of the spending planned until the end of the run",
@@ -69,7 +69,7 @@ impl Row {
                 comparison: "depends {} on the largest funder",
                 degrees: ["less", "more"],
             },
-            Row::Dependence => Words {
+            Criterion::Dependence => Words {
                 label: "Reserves short within the horizon",
                 note: "if the largest funder leaves",
                 unit: "% of planned spending",
@@ -77,7 +77,7 @@ impl Row {
                 comparison: "keeps {} in reserve",
                 degrees: ["more", "less"],
             },
-            Row::Value => Words {
+            Criterion::Value => Words {
                 label: "Value delivered",
                 note: "useful work completed",
                 unit: "merit per 30 days",
@@ -85,7 +85,7 @@ impl Row {
                 comparison: "delivers {} value",
                 degrees: ["less", "more"],
             },
-            Row::Open => Words {
+            Criterion::Open => Words {
                 label: "Requests left undecided",
                 note: "at the end",
                 unit: "% of those made",
@@ -93,7 +93,7 @@ impl Row {
                 comparison: "leaves {} requests undecided",
                 degrees: ["fewer", "more"],
             },
-            Row::Unpaid => Words {
+            Criterion::Unpaid => Words {
                 label: "Approved requests left unfunded",
                 note: "",
                 unit: "% of those accepted",
@@ -101,7 +101,7 @@ impl Row {
                 comparison: "leaves {} approved requests unfunded",
                 degrees: ["fewer", "more"],
             },
-            Row::Stopped => Words {
+            Criterion::Stopped => Words {
                 label: "Good requests rejected",
                 note: "of all good requests",
                 unit: "% of those made",
@@ -109,7 +109,7 @@ impl Row {
                 comparison: "rejects {} good requests",
                 degrees: ["fewer", "more"],
             },
-            Row::Harmful => Words {
+            Criterion::Harmful => Words {
                 label: "Bad ideas funded",
                 note: "of all honest but harmful requests",
                 unit: "% of those made",
@@ -117,7 +117,7 @@ impl Row {
                 comparison: "funds {} bad ideas",
                 degrees: ["fewer", "more"],
             },
-            Row::Quorum => Words {
+            Criterion::Quorum => Words {
                 label: "Meetings without a quorum",
                 note: "of the body that misses it most",
                 unit: "% of meetings",
@@ -125,7 +125,7 @@ impl Row {
                 comparison: "misses its quorum {} often",
                 degrees: ["less", "more"],
             },
-            Row::Failed => Words {
+            Criterion::Failed => Words {
                 label: "Chance of a standstill",
                 note: "no money, members or decisions",
                 unit: "% of trials",
@@ -133,7 +133,7 @@ impl Row {
                 comparison: "comes to a standstill {} often",
                 degrees: ["less", "more"],
             },
-            Row::RunsOut => Words {
+            Criterion::RunsOut => Words {
                 label: "Chance that the money runs out",
                 note: "too little for a typical request",
                 unit: "% of trials",
@@ -141,7 +141,7 @@ impl Row {
                 comparison: "runs out of money {} often",
                 degrees: ["less", "more"],
             },
-            Row::Taken => Words {
+            Criterion::Taken => Words {
                 label: "Money lost",
                 note: "to theft and audits",
                 unit: "major units",
@@ -149,7 +149,7 @@ impl Row {
                 comparison: "loses {} to the simulated attack",
                 degrees: ["less", "more"],
             },
-            Row::Paid => Words {
+            Criterion::Paid => Words {
                 label: "Dishonest requests paid",
                 note: "of those made",
                 unit: "% of those made",
@@ -157,7 +157,7 @@ impl Row {
                 comparison: "pays {} dishonest requests",
                 degrees: ["fewer", "more"],
             },
-            Row::Left => Words {
+            Criterion::Left => Words {
                 label: "Funders who leave",
                 note: "of all funders",
                 unit: "% of funders",
@@ -165,7 +165,7 @@ impl Row {
                 comparison: "loses {} funders",
                 degrees: ["fewer", "more"],
             },
-            Row::Wait => Words {
+            Criterion::Wait => Words {
                 label: "Typical wait for a decision",
                 note: "half of the requests wait longer",
                 unit: "days, median of a trial",
@@ -173,7 +173,7 @@ impl Row {
                 comparison: "decides {}",
                 degrees: ["sooner", "later"],
             },
-            Row::Long => Words {
+            Criterion::Long => Words {
                 label: "Long wait",
                 note: "one request in ten waits longer",
                 unit: "days, nine in ten of a trial",

@@ -1,7 +1,7 @@
 //! The leads that a brief claims, and whether they hold under other assumptions.
 
+use super::criterion::Criterion;
 use super::priority::Priority;
-use super::row::Row;
 use super::trials::Trials;
 
 /// Two values are about the same if they differ by less than this share of the larger, and the lead has shrunk to [`REMNANT`].
@@ -14,7 +14,7 @@ const REMNANT: f64 = 0.25;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize)]
 pub struct LostLead {
     /// The criterion.
-    pub criterion: Row,
+    pub criterion: Criterion,
     /// Whether the other rule set is then clearly better; otherwise both are about the same.
     pub is_reversed: bool,
 }
@@ -22,41 +22,42 @@ pub struct LostLead {
 impl Trials {
     /// Returns, in the order of the priorities, one criterion of each on which the first rule set clearly beats the second: the one
     /// that decides, or else the first. Empty if no rule set is recommended.
-    pub fn leads(&self, [best, next]: [usize; 2]) -> Vec<Row> {
+    pub fn leads(&self, [best, next]: [usize; 2]) -> Vec<Criterion> {
         let shortlist = self.shortlist(self.priorities());
         let Some((_, deciding)) = shortlist.winner() else { return Vec::new() };
-        let is_lead = |row: &Row| {
-            let has_eliminated = |out: &(usize, Row)| *out == (next, *row);
+        let is_lead = |row: &Criterion| {
+            let has_eliminated = |out: &(usize, Criterion)| *out == (next, *row);
             shortlist.unworkable.iter().any(has_eliminated) || self.clearly_worse(*row, [next, best]).is_some()
         };
         let lead = |priority: Priority| {
             // What decides against the runner-up need not be a lead over another rule set.
             let first =
-                [deciding, Row::Quorum].into_iter().filter(|row| Priority::of(*row) == priority && self.is_for_pages(*row));
+                [deciding, Criterion::Quorum].into_iter().filter(|row| Priority::of(*row) == priority && self.is_for_pages(*row));
             first.chain(priority.rows().iter().copied()).find(is_lead)
         };
         self.priorities().iter().filter_map(lead).collect()
     }
 
     /// Returns [`Trials::leads`], each with its size.
-    pub(super) fn sized_leads(&self, pair: [usize; 2]) -> Vec<(Row, f64)> {
+    pub(super) fn sized_leads(&self, pair: [usize; 2]) -> Vec<(Criterion, f64)> {
         self.leads(pair).into_iter().filter_map(|row| Some((row, self.lead(row, pair)?.0))).collect()
     }
 
     /// Returns the `claimed` leads that these trials do not show.
-    pub(super) fn lost_leads(&self, claimed: &[(Row, f64)], pair @ [best, next]: [usize; 2]) -> Vec<LostLead> {
-        let is_lost = |(row, assumed): &&(Row, f64)| {
+    pub(super) fn lost_leads(&self, claimed: &[(Criterion, f64)], pair @ [best, next]: [usize; 2]) -> Vec<LostLead> {
+        let is_lost = |(row, assumed): &&(Criterion, f64)| {
             let Some((lead, larger)) = self.lead(*row, pair) else { return false };
             // Where nobody steals, there is no claim about theft.
-            let is_void = *row == Row::Taken && larger <= 0.0;
+            let is_void = *row == Criterion::Taken && larger <= 0.0;
             !is_void && (lead <= self.matters(*row) || lead < CLOSE * larger && lead < REMNANT * assumed)
         };
-        let lost = |criterion: Row| LostLead { criterion, is_reversed: self.clearly_worse(criterion, [best, next]).is_some() };
+        let lost =
+            |criterion: Criterion| LostLead { criterion, is_reversed: self.clearly_worse(criterion, [best, next]).is_some() };
         claimed.iter().filter(is_lost).map(|(row, _)| lost(*row)).collect()
     }
 
     /// Returns by how much the mean of the first rule set is better, and the larger of both means without its sign.
-    pub(super) fn lead(&self, row: Row, [best, next]: [usize; 2]) -> Option<(f64, f64)> {
+    pub(super) fn lead(&self, row: Criterion, [best, next]: [usize; 2]) -> Option<(f64, f64)> {
         let (own, other) = (self.typical(best, row)?, self.typical(next, row)?);
         Some((if row.is_more_better() { own - other } else { other - own }, own.abs().max(other.abs())))
     }

@@ -12,6 +12,7 @@
 
 mod assumptions;
 pub(super) mod credit;
+mod criterion;
 mod elimination;
 mod example_proposal;
 mod final_say;
@@ -20,21 +21,20 @@ mod leads;
 mod priority;
 mod questions;
 mod recommendation;
-mod row;
 mod rule_change;
 mod screening;
 mod trials;
 
 pub use credit::{NoCredit, hardly_ever_has_quorum};
+pub use criterion::{Criterion, Means, Values};
 pub use elimination::Shortlist;
 pub use example_proposal::{Attempt, End};
 #[doc(hidden)]
 pub use labels::Words;
 pub use leads::LostLead;
 pub use priority::{Priorities, Priority};
-pub use questions::Asker;
+pub use questions::Respondent;
 pub use recommendation::Recommendation;
-pub use row::{Means, Row, Values};
 pub use rule_change::Remedy;
 pub use trials::Trials;
 
@@ -78,7 +78,7 @@ pub struct Brief {
     /// Every question that was varied, with the choice at each answer.
     pub asked: Vec<Inquiry>,
     /// Those of which an answer turns the choice: what a board asks first, then what would cost most.
-    pub switches: Vec<Switch>,
+    pub switches: Vec<DecisiveAssumption>,
     /// A small change of the rule set to choose that makes it the choice in more cases; `None` if no single step does.
     pub change: Option<Remedy>,
     /// One request under every rule set; `None` if none differs in its fate.
@@ -94,22 +94,22 @@ pub struct Inquiry {
     /// A supposition, with `{}` for an answer.
     pub when: String,
     /// Who asks it.
-    pub asker: Asker,
+    pub asker: Respondent,
     /// Its answers in order, with what was assumed among them.
-    pub steps: Vec<Reply>,
+    pub steps: Vec<AssumptionResult>,
 }
 
 /// A question on which the choice hangs.
 #[derive(serde::Serialize)]
-pub struct Switch {
+pub struct DecisiveAssumption {
     /// The question.
     pub ask: String,
     /// A supposition, with `{}` for an answer.
     pub when: String,
     /// Who asks it.
-    pub asker: Asker,
+    pub asker: Respondent,
     /// Its answers in order, with what was assumed among them.
-    pub steps: Vec<Reply>,
+    pub steps: Vec<AssumptionResult>,
     /// The answer next to what was assumed that turns the choice.
     pub nearest: usize,
     /// Money that the choice of the page would lose more there than the better one.
@@ -118,7 +118,7 @@ pub struct Switch {
 
 /// An answer.
 #[derive(Clone, Debug, PartialEq, serde::Serialize)]
-pub struct Reply {
+pub struct AssumptionResult {
     /// In words.
     pub words: String,
     /// Whether it is what the scenarios assume.
@@ -132,26 +132,26 @@ pub struct Reply {
     /// Whether the choice of the page surely loses more money than its [reference](Recommendation::reference), by what matters.
     pub loses: bool,
     /// The criterion on which `best` wins; `None` if it ties with another rule set.
-    pub decided_by: Option<Row>,
+    pub decided_by: Option<Criterion>,
     /// The leads that the page claims and that do not hold then.
     pub lost_leads: Vec<LostLead>,
-    /// The rows of [`Row::COMPARED`] under each rule set. Formal power may be a mean over fewer trials than `n`.
+    /// The rows of [`Criterion::COMPARED`] under each rule set. Formal power may be a mean over fewer trials than `n`.
     #[serde(skip)]
     pub values: Vec<Values>,
-    /// Likewise, the rows of [`Row::EVERY`] that follow those.
+    /// Likewise, the rows of [`Criterion::EVERY`] that follow those.
     #[serde(skip)]
     pub further_values: Vec<Vec<Option<f64>>>,
 }
 
-impl Reply {
+impl AssumptionResult {
     /// Returns the mean of a row under a rule set.
-    pub fn value(&self, set: usize, row: Row) -> Option<f64> {
+    pub fn value(&self, set: usize, row: Criterion) -> Option<f64> {
         *self.values[set].iter().chain(&self.further_values[set]).nth(row as usize)?
     }
 
     /// Mean money taken under a rule set, major units.
     pub fn taken(&self, set: usize) -> f64 {
-        self.means[set][Row::Taken as usize].unwrap_or(0.0)
+        self.means[set][Criterion::Taken as usize].unwrap_or(0.0)
     }
 }
 
@@ -229,18 +229,18 @@ fn analyse_rule_sets(
 const MAX_REVERSALS_TO_FIX: usize = 2;
 
 /// Whether a change is looked for that removes this switch: readers can judge it, and the money lost decides it.
-fn needs_rule_change(number: usize, switch: &Switch, trials: &Trials) -> bool {
-    let is_about_money = switch.steps[switch.nearest].decided_by == Some(Row::Taken);
+fn needs_rule_change(number: usize, switch: &DecisiveAssumption, trials: &Trials) -> bool {
+    let is_about_money = switch.steps[switch.nearest].decided_by == Some(Criterion::Taken);
     number < MAX_REVERSALS_TO_FIX
         && switch.asker.is_no_modeller()
         && is_about_money
-        && switch.at_stake > trials.matters(Row::Taken)
+        && switch.at_stake > trials.matters(Criterion::Taken)
 }
 
 impl Brief {
     /// The switches for which a change of a rule was looked for.
-    pub fn sought(&self) -> impl Iterator<Item = &Switch> {
-        let is_sought = |(number, switch): &(usize, &Switch)| needs_rule_change(*number, switch, &self.trials);
+    pub fn sought(&self) -> impl Iterator<Item = &DecisiveAssumption> {
+        let is_sought = |(number, switch): &(usize, &DecisiveAssumption)| needs_rule_change(*number, switch, &self.trials);
         self.switches.iter().enumerate().filter(is_sought).map(|(_, switch)| switch)
     }
 }
@@ -249,12 +249,28 @@ impl Brief {
 const MAX_ANSWER_REPLICATES: u64 = 400;
 
 /// The question, if an answer turns the choice, and the rule sets with the nearest one that does.
-fn find_reversal(question: Assumption, steps: Vec<Reply>, best: usize) -> Option<(Switch, Vec<Scenario>)> {
-    let lost = |step: &Reply| step.taken(best) - step.taken(step.best);
+fn find_reversal(question: Assumption, steps: Vec<AssumptionResult>, best: usize) -> Option<(DecisiveAssumption, Vec<Scenario>)> {
+    let lost = |step: &AssumptionResult| step.taken(best) - step.taken(step.best);
     let Assumption { ask, when, asker, below, above, .. } = question;
     let assumed = below.len();
     let nearest = (0..steps.len()).filter(|&at| steps[at].best != best).min_by_key(|at| at.abs_diff(assumed))?;
     let supposed = below.into_iter().chain(above).nth(if nearest < assumed { nearest } else { nearest - 1 })?;
     let at_stake = lost(&steps[nearest]);
-    Some((Switch { ask, when, asker, steps, nearest, at_stake }, supposed.scenarios))
+    Some((DecisiveAssumption { ask, when, asker, steps, nearest, at_stake }, supposed.scenarios))
 }
+
+#[deprecated(note = "renamed to `Criterion`")]
+#[doc(hidden)]
+pub use Criterion as Row;
+
+#[deprecated(note = "renamed to `Respondent`")]
+#[doc(hidden)]
+pub use Respondent as Asker;
+
+#[deprecated(note = "renamed to `DecisiveAssumption`")]
+#[doc(hidden)]
+pub type Switch = DecisiveAssumption;
+
+#[deprecated(note = "renamed to `AssumptionResult`")]
+#[doc(hidden)]
+pub type Reply = AssumptionResult;

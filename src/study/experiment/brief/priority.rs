@@ -1,6 +1,6 @@
 //! What the readers of a brief care about, in order. The order decides which difference between rule sets counts first.
 
-use super::row::Row;
+use super::criterion::Criterion;
 use crate::error::{Error, refusal};
 use folkmoot_model::scenario::nearest_or_all;
 use serde::Serialize;
@@ -32,29 +32,29 @@ impl Priority {
     }
 
     /// Returns its criteria, in the order in which they apply.
-    pub fn rows(self) -> &'static [Row] {
+    pub fn rows(self) -> &'static [Criterion] {
         match self {
-            Priority::Power => &[Row::Power, Row::Autonomy, Row::Shortfall],
+            Priority::Power => &[Criterion::Power, Criterion::Autonomy, Criterion::Shortfall],
             // A rule set that leaves requests undecided or unpaid rejects few, so those come before the rejections.
-            Priority::Delivery => &[Row::Value, Row::Open, Row::Unpaid, Row::Stopped, Row::Harmful],
-            Priority::Safety => &[Row::Failed, Row::RunsOut, Row::Taken, Row::Left],
-            Priority::Speed => &[Row::Wait, Row::Long],
+            Priority::Delivery => &[Criterion::Value, Criterion::Open, Criterion::Unpaid, Criterion::Stopped, Criterion::Harmful],
+            Priority::Safety => &[Criterion::Failed, Criterion::RunsOut, Criterion::Taken, Criterion::Left],
+            Priority::Speed => &[Criterion::Wait, Criterion::Long],
         }
     }
 
     /// Returns the criteria that are reported under it, but are not among those that it applies.
     #[doc(hidden)]
-    pub fn further_rows(self) -> &'static [Row] {
+    pub fn further_rows(self) -> &'static [Criterion] {
         match self {
-            Priority::Power => &[Row::Blockers, Row::Dependence],
-            Priority::Delivery => &[Row::Quorum],
-            Priority::Safety => &[Row::Paid],
+            Priority::Power => &[Criterion::Blockers, Criterion::Dependence],
+            Priority::Delivery => &[Criterion::Quorum],
+            Priority::Safety => &[Criterion::Paid],
             Priority::Speed => &[],
         }
     }
 
     /// Returns the priority under which `row` is reported.
-    pub fn of(row: Row) -> Priority {
+    pub fn of(row: Criterion) -> Priority {
         let has_row = |priority: &Priority| priority.rows().contains(&row) || priority.further_rows().contains(&row);
         Priorities::default().iter().find(has_row).expect("every criterion has a priority")
     }
@@ -108,7 +108,7 @@ impl Priorities {
     }
 
     /// Returns all criteria in the order in which they apply.
-    pub fn rows(self) -> impl Iterator<Item = Row> {
+    pub fn rows(self) -> impl Iterator<Item = Criterion> {
         self.iter().flat_map(|priority| priority.rows().iter().copied())
     }
 

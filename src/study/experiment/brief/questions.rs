@@ -2,7 +2,7 @@
 
 /// Who asks a question, and could answer it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, serde::Serialize)]
-pub enum Asker {
+pub enum Respondent {
     /// Every board, before anything else.
     Board,
     /// Whoever knows the organisation.
@@ -11,10 +11,10 @@ pub enum Asker {
     Modeller,
 }
 
-impl Asker {
+impl Respondent {
     /// Whether the question can be answered without knowing how the organisation is simulated.
     pub fn is_no_modeller(self) -> bool {
-        self != Asker::Modeller
+        self != Respondent::Modeller
     }
 }
 
@@ -26,19 +26,19 @@ pub struct Question {
     pub paths: &'static [&'static str],
     /// What half of the numbers means, and double.
     pub words: [&'static str; 2],
-    pub asker: Asker,
+    pub asker: Respondent,
 }
 
 const fn member(ask: &'static str, when: &'static str, words: [&'static str; 2], paths: &'static [&'static str]) -> Question {
-    Question { ask, when, paths, words, asker: Asker::Member }
+    Question { ask, when, paths, words, asker: Respondent::Member }
 }
 
 const fn modeller(ask: &'static str, when: &'static str, words: [&'static str; 2], paths: &'static [&'static str]) -> Question {
-    Question { asker: Asker::Modeller, ..member(ask, when, words, paths) }
+    Question { asker: Respondent::Modeller, ..member(ask, when, words, paths) }
 }
 
 const fn for_board(ask: &'static str, when: &'static str, words: [&'static str; 2], paths: &'static [&'static str]) -> Question {
-    Question { asker: Asker::Board, ..member(ask, when, words, paths) }
+    Question { asker: Respondent::Board, ..member(ask, when, words, paths) }
 }
 
 pub const MUCH: [&str; 2] = ["half as much", "twice as much"];

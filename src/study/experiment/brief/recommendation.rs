@@ -1,9 +1,9 @@
 //! Recommends a rule set. A difference counts if it is significant, larger than the criterion's threshold, and earns credit.
 
 use super::credit::{Evidence, NoCredit, hardly_ever_has_quorum};
+use super::criterion::{Criterion, EVERY_CRITERION, Means};
 use super::elimination::{Shortlist, eliminate};
 use super::priority::Priorities;
-use super::row::{EVERY_ROW, Means, Row};
 use super::trials::Trials;
 use super::{LEVEL, bounds, significant_increase};
 use folkmoot_base::dice::{Dice, Key, Purpose};
@@ -21,7 +21,7 @@ pub struct Recommendation {
     /// Whether more trials would choose the same: 95 % of resamples do, if every difference above its threshold counts.
     pub is_sure: bool,
     /// The criterion on which `best` beats `next`; `None` if they tie.
-    pub decided_by: Option<Row>,
+    pub decided_by: Option<Criterion>,
 }
 
 impl Recommendation {
@@ -37,11 +37,11 @@ impl Trials {
     pub const FEWEST: usize = 20;
 
     /// Returns the largest difference in a row that is too small to count, in the row's unit.
-    pub fn matters(&self, row: Row) -> f64 {
+    pub fn matters(&self, row: Criterion) -> f64 {
         let largest = |of: &dyn Fn(usize) -> f64| (0..self.sets()).map(of).fold(0.0, f64::max);
         row.threshold(match row {
-            Row::Taken => largest(&|set| self.paid_in(set)),
-            Row::Value => largest(&|set| self.typical(set, row).unwrap_or(0.0).abs()),
+            Criterion::Taken => largest(&|set| self.paid_in(set)),
+            Criterion::Value => largest(&|set| self.typical(set, row).unwrap_or(0.0).abs()),
             _ => 0.0,
         })
     }
@@ -67,7 +67,7 @@ impl Trials {
 
     /// Returns the share of resamples of the trials in which `best` wins alone.
     fn share_choosing(&self, best: usize) -> f64 {
-        let (n, dice, matters) = (self.n(), Dice::new(0, 0), EVERY_ROW.map(|row| self.matters(row)));
+        let (n, dice, matters) = (self.n(), Dice::new(0, 0), EVERY_CRITERION.map(|row| self.matters(row)));
         let chooses = |draw: &u64| {
             let mut dice = dice.stream(Purpose::Resample, Key::of("choice"), Key::of("trials").nth(*draw), 0);
             let drawn: Vec<usize> = (0..n).map(|_| (dice.uniform() * n as f64) as usize).collect();
@@ -77,9 +77,9 @@ impl Trials {
         (0..N_RESAMPLES).filter(chooses).count() as f64 / N_RESAMPLES as f64
     }
 
-    /// The first row of [`Row::ALL`], by priority, in which one rule set is better than another by enough to decide.
-    pub fn better_in(&self, [one, other]: [&Means; 2]) -> Option<Row> {
-        let gap = |row: Row| Some((*other.get(row as usize)?)? - (*one.get(row as usize)?)?);
+    /// The first row of [`Criterion::ALL`], by priority, in which one rule set is better than another by enough to decide.
+    pub fn better_in(&self, [one, other]: [&Means; 2]) -> Option<Criterion> {
+        let gap = |row: Criterion| Some((*other.get(row as usize)?)? - (*one.get(row as usize)?)?);
         self.priorities().rows().find(|row| gap(*row).is_some_and(|gap| gap > self.matters(*row)))
     }
 
@@ -90,36 +90,36 @@ impl Trials {
 
     /// Whether more money is surely stolen under one rule set than under another, by half of what matters or more.
     pub fn loses(&self, pair: [usize; 2]) -> bool {
-        self.surely_more(Row::Taken, pair).is_some_and(|more| more > self.matters(Row::Taken) / 2.0)
+        self.surely_more(Criterion::Taken, pair).is_some_and(|more| more > self.matters(Criterion::Taken) / 2.0)
     }
 
     /// Whether two rule sets surely differ in a row, by what matters.
-    pub fn is_apart(&self, row: Row, [one, other]: [usize; 2]) -> bool {
+    pub fn is_apart(&self, row: Criterion, [one, other]: [usize; 2]) -> bool {
         self.clearly_worse(row, [one, other]).or_else(|| self.clearly_worse(row, [other, one])).is_some()
     }
 
     /// Returns by how much the first rule set is worse than the second, if that is significant and the second's lead earns credit.
-    pub fn surely_worse(&self, row: Row, [of, than]: [usize; 2]) -> Option<f64> {
+    pub fn surely_worse(&self, row: Criterion, [of, than]: [usize; 2]) -> Option<f64> {
         self.significant_lag(row, [of, than]).filter(|_| self.no_credit(row, [than, of]).is_none())
     }
 
     /// As [`Trials::surely_worse`], if the difference is also large enough to count.
-    pub fn clearly_worse(&self, row: Row, pair: [usize; 2]) -> Option<f64> {
+    pub fn clearly_worse(&self, row: Criterion, pair: [usize; 2]) -> Option<f64> {
         self.surely_worse(row, pair).filter(|gap| *gap > self.matters(row))
     }
 
     /// Returns whether the first rule set's mean is significantly worse, by enough to count, even if the other earns no credit.
-    pub fn is_behind(&self, row: Row, pair: [usize; 2]) -> bool {
+    pub fn is_behind(&self, row: Criterion, pair: [usize; 2]) -> bool {
         self.significant_lag(row, pair).is_some_and(|gap| gap > self.matters(row))
     }
 
-    fn significant_lag(&self, row: Row, [of, than]: [usize; 2]) -> Option<f64> {
+    fn significant_lag(&self, row: Criterion, [of, than]: [usize; 2]) -> Option<f64> {
         let pair = if row.is_more_better() { [than, of] } else { [of, than] };
         self.surely_more(row, pair).filter(|_| self.n() >= Trials::FEWEST)
     }
 
     /// Returns why a lead of the first rule set over the second would earn no credit; `None` if it would.
-    pub fn no_credit(&self, row: Row, pair: [usize; 2]) -> Option<NoCredit> {
+    pub fn no_credit(&self, row: Criterion, pair: [usize; 2]) -> Option<NoCredit> {
         let (is_behind, mean) = (|row, pair| self.is_behind(row, pair), |set, row| self.typical(set, row));
         Evidence { is_behind: &is_behind, mean: &mean, fundings: self.fundings() }.no_credit(Some(row), pair)
     }
@@ -127,16 +127,16 @@ impl Trials {
     /// Returns whether the meetings of a rule set hardly ever reach their quorum.
     #[doc(hidden)]
     pub fn lacks_quorum(&self, set: usize) -> bool {
-        hardly_ever_has_quorum(self.typical(set, Row::Quorum))
+        hardly_ever_has_quorum(self.typical(set, Criterion::Quorum))
     }
 
-    /// Returns whether pages may speak of a criterion. [`Row::Blockers`] and [`Row::Dependence`] are easily misread, and are in
-    /// tables and JSON only. [`Row::Quorum`] matters only where it puts a rule set out.
+    /// Returns whether pages may speak of a criterion. [`Criterion::Blockers`] and [`Criterion::Dependence`] are easily misread, and are in
+    /// tables and JSON only. [`Criterion::Quorum`] matters only where it puts a rule set out.
     #[doc(hidden)]
-    pub fn is_for_pages(&self, row: Row) -> bool {
+    pub fn is_for_pages(&self, row: Criterion) -> bool {
         match row {
-            Row::Blockers | Row::Dependence => false,
-            Row::Quorum => (0..self.sets()).any(|set| self.lacks_quorum(set)),
+            Criterion::Blockers | Criterion::Dependence => false,
+            Criterion::Quorum => (0..self.sets()).any(|set| self.lacks_quorum(set)),
             _ => true,
         }
     }
@@ -144,22 +144,23 @@ impl Trials {
     /// Returns the value delivered under a rule set, if that of every other can be stated as a percentage of it.
     #[doc(hidden)]
     pub fn value_base(&self, base: usize) -> Option<f64> {
-        let mut pairs = (0..self.sets()).filter(|set| *set != base).filter_map(|set| self.apart(Row::Value, [base, set]));
-        self.typical(base, Row::Value).filter(|value| *value > 0.0 && pairs.all(|paired| paired.percentage_base().is_some()))
+        let mut pairs = (0..self.sets()).filter(|set| *set != base).filter_map(|set| self.apart(Criterion::Value, [base, set]));
+        self.typical(base, Criterion::Value)
+            .filter(|value| *value > 0.0 && pairs.all(|paired| paired.percentage_base().is_some()))
     }
 
     /// Returns whether more trials could still change which differences in formal power count.
     pub(super) fn is_power_unsettled(&self) -> bool {
-        let threshold = self.matters(Row::Power);
+        let threshold = self.matters(Criterion::Power);
         let is_open = |pair: [usize; 2]| {
-            let interval = self.apart(Row::Power, pair).as_ref().map(bounds);
+            let interval = self.apart(Criterion::Power, pair).as_ref().map(bounds);
             interval.is_some_and(|(low, high)| [-threshold, threshold].iter().any(|edge| (low..=high).contains(edge)))
         };
         (0..self.sets()).any(|one| (0..one).any(|other| is_open([one, other])))
     }
 
     /// How much more of a row one rule set has than another, where that is surely so; `None` where it is not.
-    pub fn surely_more(&self, row: Row, [of, than]: [usize; 2]) -> Option<f64> {
+    pub fn surely_more(&self, row: Criterion, [of, than]: [usize; 2]) -> Option<f64> {
         significant_increase(&self.apart(row, [than, of])?)
     }
 }

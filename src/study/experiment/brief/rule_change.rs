@@ -1,8 +1,8 @@
 //! Finds a small rule change that preserves the recommendation where an assumption would reverse it.
 
-use super::row::Row;
+use super::criterion::Criterion;
 use super::trials::{PowerDetail, TrialRunner, Trials};
-use super::{BriefRequest, MAX_ANSWER_REPLICATES, Switch, bounds};
+use super::{BriefRequest, DecisiveAssumption, MAX_ANSWER_REPLICATES, bounds};
 use crate::experiment::tornado::{Direction, moved_together};
 use crate::runs::variants::{Halt, Variant};
 use folkmoot_model::scenario::{Parameter, Scenario};
@@ -29,7 +29,7 @@ pub struct Remedy {
 pub(super) fn find_best(
     request: &BriefRequest,
     best: usize,
-    (number, switch): (usize, &Switch),
+    (number, switch): (usize, &DecisiveAssumption),
     supposed: &[Scenario],
     runner: &TrialRunner,
 ) -> Result<Option<Remedy>, Halt> {
@@ -38,28 +38,29 @@ pub(super) fn find_best(
     let mut candidates = Vec::new();
     for (rule, scenarios) in candidate_changes(&request.scenarios[best], &supposed[best], &request.numbers[best]) {
         let found = runner.run([&scenarios[1], &supposed[other]], 0..request.screened, PowerDetail::Omitted)?;
-        let [own, wanted] = [0, 1].map(|set| found.typical(set, Row::Taken).unwrap_or(0.0));
-        if own <= wanted + found.matters(Row::Taken) {
-            candidates.push((found.typical(0, Row::Wait).unwrap_or(f64::INFINITY), rule, scenarios));
+        let [own, wanted] = [0, 1].map(|set| found.typical(set, Criterion::Taken).unwrap_or(0.0));
+        if own <= wanted + found.matters(Criterion::Taken) {
+            candidates.push((found.typical(0, Criterion::Wait).unwrap_or(f64::INFINITY), rule, scenarios));
         }
     }
     candidates.sort_by(|one, other| one.0.total_cmp(&other.0));
     let trials = request.trials.min(MAX_ANSWER_REPLICATES);
     for (_, rule, [as_assumed, changed]) in candidates {
         let found = runner.run([&changed, &supposed[other], &supposed[best]], 0..trials, PowerDetail::Omitted)?;
-        let is_as_safe = found.apart(Row::Taken, [1, 0]).is_some_and(|more| bounds(&more).1 <= found.matters(Row::Taken));
+        let is_as_safe =
+            found.apart(Criterion::Taken, [1, 0]).is_some_and(|more| bounds(&more).1 <= found.matters(Criterion::Taken));
         if !is_as_safe {
             continue;
         }
         let now = runner.run([&request.scenarios[best], &as_assumed], 0..request.trials, PowerDetail::TopMember)?;
         // A longer wait is the only acceptable cost. The share of dishonest proposals paid is none: the money lost is.
-        let is_worse = |row: Row| !row.is_wait() && row != Row::Paid && now.clearly_worse(row, [1, 0]).is_some();
-        if Row::EVERY.iter().copied().filter(|row| now.is_for_pages(*row)).any(is_worse) {
+        let is_worse = |row: Criterion| !row.is_wait() && row != Criterion::Paid && now.clearly_worse(row, [1, 0]).is_some();
+        if Criterion::EVERY.iter().copied().filter(|row| now.is_for_pages(*row)).any(is_worse) {
             continue;
         }
-        let wait = [0, 1].map(|set| now.typical(set, Row::Wait));
+        let wait = [0, 1].map(|set| now.typical(set, Criterion::Wait));
         if let [Some(before), Some(after)] = wait {
-            let taken = |trials: &Trials, set: usize| trials.typical(set, Row::Taken).unwrap_or(0.0);
+            let taken = |trials: &Trials, set: usize| trials.typical(set, Criterion::Taken).unwrap_or(0.0);
             let (supposed, taken) = ([2, 0].map(|set| taken(&found, set)), [0, 1].map(|set| taken(&now, set)));
             return Ok(Some(Remedy { rule, switch: number, taken, supposed, wait: [before, after] }));
         }

@@ -6,7 +6,7 @@
 
 use super::assumptions::{Alternative, Assumption};
 use super::trials::{PowerDetail, TrialRunner, Trials};
-use super::{BriefRequest, MAX_ANSWER_REPLICATES, Reply, Row};
+use super::{AssumptionResult, BriefRequest, Criterion, MAX_ANSWER_REPLICATES};
 use crate::runs::variants::Halt;
 use crate::runs::{Pool, in_order};
 use folkmoot_model::scenario::Scenario;
@@ -25,14 +25,19 @@ pub(super) struct Screening<'a> {
     /// The recommended rule set and its reference.
     pub pair: [usize; 2],
     /// The leads of the first over the second, as assumed.
-    pub leads: Vec<(Row, f64)>,
+    pub leads: Vec<(Criterion, f64)>,
     pub runner: &'a TrialRunner<'a>,
 }
 
 impl Screening<'_> {
     /// Returns the answers to each question, and calls `done` after each. An answer has too few runs to keep several threads busy, so
     /// each thread of the pool takes answers of its own.
-    pub fn answer_all(&self, questions: &[Assumption], pool: &Pool, done: &mut dyn FnMut()) -> Result<Vec<Vec<Reply>>, Halt> {
+    pub fn answer_all(
+        &self,
+        questions: &[Assumption],
+        pool: &Pool,
+        done: &mut dyn FnMut(),
+    ) -> Result<Vec<Vec<AssumptionResult>>, Halt> {
         let jobs: Vec<(usize, &Alternative)> =
             questions.iter().enumerate().flat_map(|(at, question)| question.alternatives().map(move |one| (at, one))).collect();
         let simulate = |job: u64| {
@@ -40,7 +45,7 @@ impl Screening<'_> {
             Some(self.simulate(scenarios).map(|trials| (at, self.reply(words, false, &trials))))
         };
         let mut answers = vec![Vec::new(); questions.len()];
-        let take = |found: Result<(usize, Reply), Halt>| {
+        let take = |found: Result<(usize, AssumptionResult), Halt>| {
             let (at, reply) = found?;
             answers[at].push(reply);
             if answers[at].len() == questions[at].alternatives().count() {
@@ -53,7 +58,7 @@ impl Screening<'_> {
         }
         let assumed = self.reply("", true, self.baseline);
         for (replies, question) in answers.iter_mut().zip(questions) {
-            replies.insert(question.below.len(), Reply { words: question.assumed.clone(), ..assumed.clone() });
+            replies.insert(question.below.len(), AssumptionResult { words: question.assumed.clone(), ..assumed.clone() });
         }
         Ok(answers)
     }
@@ -85,15 +90,17 @@ impl Screening<'_> {
 
     /// Returns whether the means alone show no drawback: no other choice, no lost lead, and neither more loss nor less value.
     fn is_safe(&self, trials: &Trials) -> bool {
-        let is_behind = |row: Row| trials.lead(row, self.pair).is_some_and(|(lead, _)| -lead > trials.matters(row) / 2.0);
-        !(self.seems_to_reverse(trials) || is_behind(Row::Value) || is_behind(Row::Taken) && !self.baseline.loses(self.pair))
+        let is_behind = |row: Criterion| trials.lead(row, self.pair).is_some_and(|(lead, _)| -lead > trials.matters(row) / 2.0);
+        !(self.seems_to_reverse(trials)
+            || is_behind(Criterion::Value)
+            || is_behind(Criterion::Taken) && !self.baseline.loses(self.pair))
     }
 
     /// Another choice counts only where it is surely better than that of the page.
-    fn reply(&self, words: &str, assumed: bool, trials: &Trials) -> Reply {
+    fn reply(&self, words: &str, assumed: bool, trials: &Trials) -> AssumptionResult {
         let shortlist = trials.shortlist(trials.priorities());
         let values = trials.all_values(0..trials.n());
-        Reply {
+        AssumptionResult {
             words: words.to_owned(),
             assumed,
             best: shortlist.preferring(self.pair[0]),
@@ -102,8 +109,8 @@ impl Screening<'_> {
             loses: trials.loses(self.pair),
             decided_by: shortlist.winner().map(|(_, row)| row),
             lost_leads: trials.lost_leads(&self.leads, self.pair),
-            values: values.iter().map(|values| Row::COMPARED.map(|row| values[row as usize])).collect(),
-            further_values: values.iter().map(|values| values[Row::COMPARED.len()..].to_vec()).collect(),
+            values: values.iter().map(|values| Criterion::COMPARED.map(|row| values[row as usize])).collect(),
+            further_values: values.iter().map(|values| values[Criterion::COMPARED.len()..].to_vec()).collect(),
         }
     }
 }

@@ -1,8 +1,8 @@
 //! Runs several rule sets with common random numbers, keeping only what the brief compares.
 
 use super::credit::Funding;
+use super::criterion::{Criterion, EVERY_CRITERION, EveryValue, Means};
 use super::priority::Priorities;
-use super::row::{EVERY_ROW, EveryValue, Means, Row};
 use crate::error::Error;
 use crate::runs::variants::{Evaluator, Halt, Sample, unless_interrupted};
 use folkmoot_base::stats::{Kind, Paired, mean, quantile};
@@ -22,7 +22,7 @@ pub struct Trials {
     /// By rule set and group, the id of the group's share of decisive votes.
     #[serde(skip)]
     decisive_ids: Vec<Vec<String>>,
-    /// The kind of decision that [`Row::Wait`] is about, and the id of its wait; `None` for all kinds.
+    /// The kind of decision that [`Criterion::Wait`] is about, and the id of its wait; `None` for all kinds.
     wait: Option<(String, String)>,
     #[serde(skip)]
     priorities: Priorities,
@@ -34,7 +34,7 @@ pub struct Trials {
 /// How much of the account of power a batch of trials measures. Formal power is costly.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum PowerDetail {
-    /// [`Row::Power`] has no value.
+    /// [`Criterion::Power`] has no value.
     Omitted,
     /// Every row has a value.
     TopMember,
@@ -94,8 +94,11 @@ impl<'a> TrialRunner<'a> {
     ) -> Result<Trials, Halt> {
         let scenarios = Vec::from_iter(scenarios);
         let decisive_ids: Vec<Vec<String>> = scenarios.iter().copied().map(decisive_metric_ids).collect();
-        let common =
-            EVERY_ROW.map(Row::metric_id).into_iter().chain([PAID_IN_METRIC, MONEY_RUNS_OUT_MONTH]).chain(CONTROL_METRICS);
+        let common = EVERY_CRITERION
+            .map(Criterion::metric_id)
+            .into_iter()
+            .chain([PAID_IN_METRIC, MONEY_RUNS_OUT_MONTH])
+            .chain(CONTROL_METRICS);
         let mut metrics: Vec<String> = common.chain(self.wait.as_ref().map(|(_, id)| id.as_str())).map(str::to_owned).collect();
         if power == PowerDetail::ByGroup {
             let changes = scenarios.iter().flat_map(|scenario| &scenario.changes);
@@ -106,7 +109,7 @@ impl<'a> TrialRunner<'a> {
         // An id that names no metric gives an empty column, so batches with and without formal power line up.
         let mut requested = metrics.clone();
         if power == PowerDetail::Omitted {
-            requested[Row::Power as usize].clear();
+            requested[Criterion::Power as usize].clear();
         }
         let evaluator = Evaluator { metrics: &requested, threads: self.n_threads, stop: self.stop };
         let known: Vec<Option<Sample>> =
@@ -119,7 +122,10 @@ impl<'a> TrialRunner<'a> {
         });
         let mut samples: Vec<Sample> = known.into_iter().filter_map(|known| known.or_else(|| simulated.next())).collect();
         if power == PowerDetail::Omitted {
-            samples.iter_mut().flat_map(|sample| &mut sample.runs).for_each(|(_, values)| values[Row::Power as usize] = None);
+            samples
+                .iter_mut()
+                .flat_map(|sample| &mut sample.runs)
+                .for_each(|(_, values)| values[Criterion::Power as usize] = None);
         }
         let fundings = scenarios.into_iter().map(Funding::of).collect();
         Ok(Trials { samples, decisive_ids, wait: self.wait.clone(), priorities: self.priorities, fundings })
@@ -150,10 +156,10 @@ impl Trials {
         &self.fundings
     }
 
-    /// Returns the mean under a rule set of the criterion with this [`Row::id`], or of `money_runs_out_month`; `None` for any
+    /// Returns the mean under a rule set of the criterion with this [`Criterion::id`], or of `money_runs_out_month`; `None` for any
     /// other id, and if no trial has a value.
     pub fn mean_of(&self, set: usize, id: &str) -> Option<f64> {
-        let metric = Row::EVERY.iter().find(|row| row.id() == id).map(|row| row.metric_id());
+        let metric = Criterion::EVERY.iter().find(|row| row.id() == id).map(|row| row.metric_id());
         mean(&self.samples[set].values(metric.or((id == MONEY_RUNS_OUT_MONTH).then_some(id))?))
     }
 
@@ -172,7 +178,7 @@ impl Trials {
         PowerBalance::new(scenario, |id| mean(&self.samples[set].values(id)))
     }
 
-    /// Returns the kind of decision that [`Row::Wait`] is about; `None` if it is about all kinds.
+    /// Returns the kind of decision that [`Criterion::Wait`] is about; `None` if it is about all kinds.
     pub fn kind_of_wait(&self) -> Option<&str> {
         self.wait.as_ref().map(|(kind, _)| kind.as_str())
     }
@@ -194,7 +200,7 @@ impl Trials {
     }
 
     /// The values of a row under a rule set, of those trials that have one.
-    pub fn values(&self, set: usize, row: Row) -> Vec<f64> {
+    pub fn values(&self, set: usize, row: Criterion) -> Vec<f64> {
         self.samples[set].values(row.metric_id())
     }
 
@@ -210,24 +216,24 @@ impl Trials {
     }
 
     /// The value of a row in a trial under a rule set.
-    pub fn value(&self, set: usize, trial: usize, row: Row) -> Option<f64> {
+    pub fn value(&self, set: usize, trial: usize, row: Criterion) -> Option<f64> {
         self.samples[set].runs[trial].1[row as usize]
     }
 
     /// The mean of a row under a rule set; `None` without any.
-    pub fn typical(&self, set: usize, row: Row) -> Option<f64> {
+    pub fn typical(&self, set: usize, row: Criterion) -> Option<f64> {
         mean(&self.values(set, row))
     }
 
-    /// What is typical of the rows of [`Row::ALL`] over these trials, by rule set.
+    /// What is typical of the rows of [`Criterion::ALL`] over these trials, by rule set.
     pub fn means(&self, trials: impl Iterator<Item = usize> + Clone) -> Vec<Means> {
-        self.all_values(trials).iter().map(|values| Row::ALL.map(|row| values[row as usize])).collect()
+        self.all_values(trials).iter().map(|values| Criterion::ALL.map(|row| values[row as usize])).collect()
     }
 
     /// What is typical of every row over these trials, by rule set.
     pub(super) fn all_values(&self, trials: impl Iterator<Item = usize> + Clone) -> Vec<EveryValue> {
         let values = |set, row| trials.clone().filter_map(|trial| self.value(set, trial, row)).collect::<Vec<f64>>();
-        (0..self.sets()).map(|set| EVERY_ROW.map(|row| mean(&values(set, row)))).collect()
+        (0..self.sets()).map(|set| EVERY_CRITERION.map(|row| mean(&values(set, row)))).collect()
     }
 
     /// Mean money that was paid in under a rule set.
@@ -255,8 +261,8 @@ impl Trials {
     /// everything would add.
     pub(super) fn with_handicap(&self, set: usize, is_attacked: bool) -> Trials {
         let mut trials = self.clone();
-        for row in EVERY_ROW {
-            let unseen = if is_attacked && row == Row::Taken { self.paid_in(set) / self.n() as f64 } else { 0.0 };
+        for row in EVERY_CRITERION {
+            let unseen = if is_attacked && row == Criterion::Taken { self.paid_in(set) / self.n() as f64 } else { 0.0 };
             let others = (0..self.sets()).filter(|other| *other != set).filter_map(|other| self.apart(row, [other, set]));
             let margin = others.map(|found| super::bounds(&found)).map(|(low, high)| (high - low) / 2.0).fold(unseen, f64::max);
             let values = trials.samples[set].runs.iter_mut().filter_map(|(_, values)| values[row as usize].as_mut());
@@ -266,7 +272,7 @@ impl Trials {
     }
 
     /// The second rule set less the first, trial by trial; `None` where no trial has a value under both.
-    pub fn apart(&self, row: Row, [a, b]: [usize; 2]) -> Option<Paired> {
+    pub fn apart(&self, row: Criterion, [a, b]: [usize; 2]) -> Option<Paired> {
         self.samples[a].difference(&self.samples[b], row.metric_id(), Kind::Mean, super::LEVEL)
     }
 }
@@ -284,21 +290,23 @@ fn decisive_metric_ids(scenario: &Scenario) -> Vec<String> {
     scenario.groups.iter().map(|group| format!("decisive_share_{}", snake_case(&group.name))).collect()
 }
 
-/// Converts a sample's first metrics, which are those of [`Row::EVERY`] in order, to the values that [`Row`] describes.
+/// Converts a sample's first metrics, which are those of [`Criterion::EVERY`] in order, to the values that [`Criterion`] describes.
 fn convert_to_rows(sample: &mut Sample, wait: Option<&(String, String)>) {
-    let wait_index = wait.map_or(Row::Wait as usize, |(_, id)| sample.index(id));
+    let wait_index = wait.map_or(Criterion::Wait as usize, |(_, id)| sample.index(id));
     let [recovered, audit_fees] = ["money_recovered", "control_cost"].map(|id| sample.index(id));
     for (_, values) in &mut sample.runs {
         let adjustment = values[audit_fees].unwrap_or(0.0) - values[recovered].unwrap_or(0.0);
-        values[Row::Taken as usize] = values[Row::Taken as usize].map(|stolen| stolen + adjustment);
-        values[Row::Wait as usize] = values[wait_index];
-        values[Row::Failed as usize] = values[Row::Failed as usize].map(|survived| 1.0 - survived);
+        values[Criterion::Taken as usize] = values[Criterion::Taken as usize].map(|stolen| stolen + adjustment);
+        values[Criterion::Wait as usize] = values[wait_index];
+        values[Criterion::Failed as usize] = values[Criterion::Failed as usize].map(|survived| 1.0 - survived);
     }
 }
 
-/// Serialises the values of [`Row::ALL`], by rule set and run.
+/// Serialises the values of [`Criterion::ALL`], by rule set and run.
 fn serialize_rows<S: serde::Serializer>(samples: &[Sample], to: S) -> Result<S::Ok, S::Error> {
-    to.collect_seq(samples.iter().map(|sample| Vec::from_iter(sample.runs.iter().map(|(_, values)| &values[..Row::ALL.len()]))))
+    to.collect_seq(
+        samples.iter().map(|sample| Vec::from_iter(sample.runs.iter().map(|(_, values)| &values[..Criterion::ALL.len()]))),
+    )
 }
 
 #[cfg(test)]

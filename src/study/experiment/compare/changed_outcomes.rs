@@ -1,6 +1,6 @@
 //! Proposals whose outcome differs between two rule sets, matched by source and arrival number and submitted under both.
 
-use super::proposal_history::{Fate, Passage};
+use super::proposal_history::{ProposalOutcome, StageResult};
 use folkmoot_model::event::Outcome;
 use folkmoot_model::scenario::Scenario;
 use folkmoot_model::story::{ended, outcome_word, words};
@@ -52,13 +52,13 @@ pub struct Changes {
 
 impl Changes {
     /// Takes in one run under both. Motions are left out: those with the same number can be against different members.
-    pub fn take_in(&mut self, replicate: u64, scenarios: [&Scenario; 2], fates: [&[Fate]; 2]) {
+    pub fn take_in(&mut self, replicate: u64, scenarios: [&Scenario; 2], fates: [&[ProposalOutcome]; 2]) {
         let [one, other] = [0, 1]
             .map(|side| Vec::from_iter(fates[side].iter().filter(|fate| !scenarios[side].sources[fate.source.idx()].is_motion)));
         self.submitted[0] += one.len() as u64;
         self.submitted[1] += other.len() as u64;
-        let key = |scenario: &Scenario, fate: &Fate| (scenario.sources[fate.source.idx()].key.0, fate.arrival);
-        let by_key: BTreeMap<_, &Fate> = other.into_iter().map(|fate| (key(scenarios[1], fate), fate)).collect();
+        let key = |scenario: &Scenario, fate: &ProposalOutcome| (scenario.sources[fate.source.idx()].key.0, fate.arrival);
+        let by_key: BTreeMap<_, &ProposalOutcome> = other.into_iter().map(|fate| (key(scenarios[1], fate), fate)).collect();
         for fate in one {
             let Some(counterpart) = by_key.get(&key(scenarios[0], fate)) else { continue };
             self.matched += 1;
@@ -100,7 +100,7 @@ impl Changes {
         kinds
     }
 
-    fn record_change(&mut self, replicate: u64, scenarios: [&Scenario; 2], fates: [&Fate; 2]) {
+    fn record_change(&mut self, replicate: u64, scenarios: [&Scenario; 2], fates: [&ProposalOutcome; 2]) {
         let at = (0..).find(|&at| diverges_at_stage(scenarios, fates, at)).expect("ways end, and then nothing is left to differ");
         let side = |which: usize| {
             let (scenario, fate) = (scenarios[which], fates[which]);
@@ -153,7 +153,7 @@ fn deserialize_outcomes<'de, D: Deserializer<'de>>(from: D) -> Result<[Option<Ou
 }
 
 /// Whether two ways part at their `at`-th stage, or end there.
-fn diverges_at_stage(scenarios: [&Scenario; 2], fates: [&Fate; 2], at: usize) -> bool {
+fn diverges_at_stage(scenarios: [&Scenario; 2], fates: [&ProposalOutcome; 2], at: usize) -> bool {
     let name = |which: usize| {
         let (scenario, fate) = (scenarios[which], fates[which]);
         fate.passages.get(at).map(|passage| (stage_of_passage(scenario, fate, passage).name.as_str(), passage.ending))
@@ -162,7 +162,11 @@ fn diverges_at_stage(scenarios: [&Scenario; 2], fates: [&Fate; 2], at: usize) ->
     one != other || one.is_none()
 }
 
-fn stage_of_passage<'s>(scenario: &'s Scenario, fate: &Fate, passage: &Passage) -> &'s folkmoot_base::rules::Stage {
+fn stage_of_passage<'s>(
+    scenario: &'s Scenario,
+    fate: &ProposalOutcome,
+    passage: &StageResult,
+) -> &'s folkmoot_base::rules::Stage {
     let kind = scenario.sources[fate.source.idx()].kind;
     &scenario.version(passage.version).kinds[kind.idx()].route[passage.stage.idx()]
 }

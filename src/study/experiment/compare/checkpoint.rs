@@ -1,19 +1,19 @@
 //! The state that a comparison saves in its [`Checkpoint`]: one round per replicate.
 
-use super::{Contest, Heat};
+use super::{CompareRequest, PairedReplicate};
 use crate::error::Error;
 use crate::folder::{CHECKPOINT, Checkpoint, Subject};
 use crate::runs::{Identity, MODEL_VERSION, Status, sha256};
 use std::path::Path;
 
-impl Contest<'_> {
+impl CompareRequest<'_> {
     /// Opens its checkpoint in a folder, and gives the rounds that are there, from the first on.
     ///
     /// # Errors
     /// As [`Checkpoint::open`].
-    pub fn checkpoint(&self, folder: &Path, resume: bool) -> Result<(Checkpoint<Heat>, Vec<Heat>), Error> {
+    pub fn checkpoint(&self, folder: &Path, resume: bool) -> Result<(Checkpoint<PairedReplicate>, Vec<PairedReplicate>), Error> {
         let (n, n_values) = (self.scenarios.len(), self.kept_metrics().len());
-        let fits = |replicate: u64, round: &Heat| {
+        let fits = |replicate: u64, round: &PairedReplicate| {
             let has_all = round.runs.iter().all(|(_, values)| values.len() == n_values);
             has_all && round.replicate == replicate && round.runs.len() == n && round.changes.len() == n * (n - 1) / 2
         };
@@ -27,7 +27,7 @@ impl Contest<'_> {
 }
 
 /// What is compared, so that no other comparison goes on with it.
-fn comparison_identity(contest: &Contest) -> String {
+fn comparison_identity(contest: &CompareRequest) -> String {
     let points = contest.scenarios.iter().map(|scenario| Identity::of(&scenario.resolved).scenario);
     let parts: Vec<String> = points.chain(contest.metrics.iter().cloned()).chain([MODEL_VERSION.to_owned()]).collect();
     format!("{{\"compares\":\"{}\"}}", sha256(parts.join("\n").as_bytes()))
@@ -55,7 +55,7 @@ pub mod bits {
 
 #[cfg(test)]
 mod tests {
-    use super::Heat;
+    use super::PairedReplicate;
 
     #[test]
     fn a_round_is_written_as_it_is_read() {
@@ -63,7 +63,7 @@ mod tests {
         let pair = format!(r#"{{"submitted":[2,3],"matched":2,"changed":2,"kinds":[{kind}]}}"#);
         let runs = r#"[["ok",[4607182418800017409,null]],["timed_out",[null,null]]]"#;
         let line = format!(r#"{{"replicate":3,"runs":{runs},"pairs":[{pair}]}}"#);
-        let round = serde_json::from_str::<Heat>(&line).expect("it is a round");
+        let round = serde_json::from_str::<PairedReplicate>(&line).expect("it is a round");
         assert_eq!(serde_json::to_string(&round).ok(), Some(line));
     }
 }

@@ -2,7 +2,7 @@
 
 use super::{LEVEL, Pair};
 use crate::experiment::brief::credit::{Evidence, Funding, criterion_like};
-use crate::experiment::brief::{Row, significant_increase};
+use crate::experiment::brief::{Criterion, significant_increase};
 use crate::runs::variants::Sample;
 use folkmoot_base::stats::{Kind, mean};
 use folkmoot_model::metrics::{Column, MONEY_RUNS_OUT_MONTH};
@@ -10,14 +10,15 @@ use folkmoot_model::scenario::Scenario;
 
 /// Returns the metrics that decide what earns credit, and the month in which the money runs out. Every comparison measures them.
 pub(super) fn evidence_metrics() -> impl Iterator<Item = String> {
-    Evidence::ROWS.into_iter().map(Row::id).chain([MONEY_RUNS_OUT_MONTH]).map(str::to_owned)
+    Evidence::ROWS.into_iter().map(Criterion::id).chain([MONEY_RUNS_OUT_MONTH]).map(str::to_owned)
 }
 
 /// Sets `no_credit` in each contrast of the pairs.
 pub(super) fn withhold_credit(pairs: &mut [Pair], metrics: &[Column], scenarios: &[Scenario], samples: &[Sample]) {
-    let typical = |set: usize, row: Row| mean(&samples[set].values(row.id()));
-    let largest_value = (0..samples.len()).filter_map(|set| typical(set, Row::Value)).fold(0.0, |most, it| it.abs().max(most));
-    let is_behind = |row: Row, [of, than]: [usize; 2]| {
+    let typical = |set: usize, row: Criterion| mean(&samples[set].values(row.id()));
+    let largest_value =
+        (0..samples.len()).filter_map(|set| typical(set, Criterion::Value)).fold(0.0, |most, it| it.abs().max(most));
+    let is_behind = |row: Criterion, [of, than]: [usize; 2]| {
         let [less, more] = if row.is_more_better() { [of, than] } else { [than, of] };
         let found = samples[less].difference(&samples[more], row.id(), Kind::Mean, LEVEL);
         found.as_ref().and_then(significant_increase).is_some_and(|gap| gap > row.threshold(largest_value))

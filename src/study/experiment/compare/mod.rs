@@ -17,7 +17,7 @@ mod proposal_history;
 pub use changed_outcomes::{Change, Changes, Example};
 pub(super) use contrasts::read_differences;
 pub use contrasts::{contrasts, differences};
-pub use proposal_history::{Fate, Fates, Passage};
+pub use proposal_history::{Fates, ProposalOutcome, StageResult};
 
 use super::brief::NoCredit;
 use super::power_balance::balance_of;
@@ -35,7 +35,7 @@ use std::sync::atomic::AtomicBool;
 pub const LEVEL: f64 = 0.95;
 
 /// The input of [`compare`]: rule sets, metrics and the number of replicates.
-pub struct Contest<'a> {
+pub struct CompareRequest<'a> {
     /// The rule sets; all have the same seed.
     pub scenarios: &'a [Scenario],
     /// Ids of the columns that are compared, in order; each scenario has them.
@@ -46,8 +46,8 @@ pub struct Contest<'a> {
     pub threads: usize,
 }
 
-impl Contest<'_> {
-    /// Returns the ids of the values in a [`Heat`]: the metrics, those that decide what earns credit, and those of each balance
+impl CompareRequest<'_> {
+    /// Returns the ids of the values in a [`PairedReplicate`]: the metrics, those that decide what earns credit, and those of each balance
     /// of power if formal power is compared.
     pub(super) fn kept_metrics(&self) -> Vec<String> {
         let balances = self.scenarios.iter().filter(|_| self.compares_power()).flat_map(PowerBalance::ids);
@@ -127,7 +127,7 @@ pub(super) fn compare_columns(metric: &Column, columns: [&[f64]; 2]) -> (Scores,
 
 /// One replicate of every rule set.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Heat {
+pub struct PairedReplicate {
     /// Its number.
     pub replicate: u64,
     /// How each run ended, and its values of the metrics.
@@ -145,10 +145,10 @@ pub struct Heat {
 /// # Errors
 /// The first error of `keep`, and when there is not enough memory or no thread can be started.
 pub fn compare(
-    contest: &Contest,
-    before: Vec<Heat>,
+    contest: &CompareRequest,
+    before: Vec<PairedReplicate>,
     stop: &AtomicBool,
-    keep: &mut dyn FnMut(&Heat) -> Result<(), Error>,
+    keep: &mut dyn FnMut(&PairedReplicate) -> Result<(), Error>,
 ) -> Result<Option<Comparison>, Error> {
     let (scenarios, kept) = (contest.scenarios, contest.kept_metrics());
     let worker = || {
@@ -162,23 +162,23 @@ pub fn compare(
 }
 
 /// Runs the replicates that follow the saved rounds in `before`, and compares the rule sets over all of them.
-fn run_and_compare<W: FnMut(u64) -> Option<Heat>>(
-    contest: &Contest,
-    before: Vec<Heat>,
+fn run_and_compare<W: FnMut(u64) -> Option<PairedReplicate>>(
+    contest: &CompareRequest,
+    before: Vec<PairedReplicate>,
     pool: &Pool,
     worker: impl Fn() -> W + Sync,
-    keep: &mut dyn FnMut(&Heat) -> Result<(), Error>,
+    keep: &mut dyn FnMut(&PairedReplicate) -> Result<(), Error>,
 ) -> Result<Comparison, Halt> {
     let (n, from) = (contest.scenarios.len(), before.len() as u64);
     let mut samples = vec![Sample { metrics: contest.kept_metrics(), runs: Vec::new() }; n];
     let pair = |of: [usize; 2]| Pair { of, contrasts: Vec::new(), changes: Changes::default() };
     let mut pairs: Vec<Pair> = all_pairs(n).map(pair).collect();
-    let mut take_in = |round: Heat| {
+    let mut take_in = |round: PairedReplicate| {
         samples.iter_mut().zip(round.runs).for_each(|(sample, run)| sample.runs.push(run));
         pairs.iter_mut().zip(round.changes).for_each(|(pair, changes)| pair.changes.add(changes));
     };
     before.into_iter().for_each(&mut take_in);
-    let done = in_order(from..contest.replicates, pool, worker, |round: Heat| {
+    let done = in_order(from..contest.replicates, pool, worker, |round: PairedReplicate| {
         keep(&round)?;
         take_in(round);
         Ok::<(), Error>(())
@@ -217,13 +217,13 @@ fn summarise(scenario: &Scenario, sample: &Sample) -> BTreeMap<String, Summary> 
 }
 
 /// Runs a replicate of every rule set; `None` if one was given up.
-fn run_paired_replicate(scenarios: &[Scenario], workers: &mut [Worker], replicate: u64) -> Option<Heat> {
+fn run_paired_replicate(scenarios: &[Scenario], workers: &mut [Worker], replicate: u64) -> Option<PairedReplicate> {
     let one = |worker: &mut Worker| {
         let mut fates = Fates::default();
         let run = worker.run_watched(replicate, &mut |world, events| fates.see(world, events))?;
         Some((run, fates.all))
     };
-    let runs = workers.iter_mut().map(one).collect::<Option<Vec<(Run, Vec<Fate>)>>>()?;
+    let runs = workers.iter_mut().map(one).collect::<Option<Vec<(Run, Vec<ProposalOutcome>)>>>()?;
     let changes = all_pairs(scenarios.len()).map(|[a, b]| {
         let mut changes = Changes::default();
         if [a, b].iter().all(|which| runs[*which].0.status == Status::Ok) {
@@ -233,7 +233,7 @@ fn run_paired_replicate(scenarios: &[Scenario], workers: &mut [Worker], replicat
     });
     let changes = changes.collect();
     let runs = runs.into_iter().map(|(run, _)| (run.status, run.metrics)).collect();
-    Some(Heat { replicate, runs, changes })
+    Some(PairedReplicate { replicate, runs, changes })
 }
 
 fn all_pairs(n: usize) -> impl Iterator<Item = [usize; 2]> {
@@ -247,3 +247,19 @@ fn score_rule_sets(metric: Column, samples: &[Sample]) -> Scores {
     let best = metric.better.more().map_or_else(Vec::new, |more_is_better| stats::best(&rows, more_is_better));
     Scores { metric, n: complete.len(), best }
 }
+
+#[deprecated(note = "renamed to `CompareRequest`")]
+#[doc(hidden)]
+pub type Contest<'a> = CompareRequest<'a>;
+
+#[deprecated(note = "renamed to `PairedReplicate`")]
+#[doc(hidden)]
+pub type Heat = PairedReplicate;
+
+#[deprecated(note = "renamed to `StageResult`")]
+#[doc(hidden)]
+pub type Passage = StageResult;
+
+#[deprecated(note = "renamed to `ProposalOutcome`")]
+#[doc(hidden)]
+pub type Fate = ProposalOutcome;

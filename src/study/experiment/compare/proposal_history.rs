@@ -8,7 +8,7 @@ use folkmoot_model::world::World;
 
 /// A stage that has ended.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Passage {
+pub struct StageResult {
     /// Which stage of the route.
     pub stage: StageId,
     /// How it ended.
@@ -23,7 +23,7 @@ pub struct Passage {
 
 /// What became of a proposal.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Fate {
+pub struct ProposalOutcome {
     /// Where it came from.
     pub source: SourceId,
     /// Which of its source's ideas it is, from 0.
@@ -31,7 +31,7 @@ pub struct Fate {
     /// Whether it would harm the purpose.
     pub harmful: bool,
     /// The stages that it went through, in order.
-    pub passages: Vec<Passage>,
+    pub passages: Vec<StageResult>,
     /// How it left its route; `None` if the run ended first.
     pub outcome: Option<Outcome>,
 }
@@ -41,7 +41,7 @@ pub struct Fate {
 pub struct Fates {
     vote_tallies: Tallies,
     /// What became of proposals, in order of submission.
-    pub all: Vec<Fate>,
+    pub all: Vec<ProposalOutcome>,
 }
 
 impl Fates {
@@ -55,7 +55,7 @@ impl Fates {
                 Event::StageEnded(p, stage, ending) => {
                     let tally = self.vote_tallies.of(p).clone();
                     let version = world.proposals().version()[p.idx()];
-                    self.all[p.idx()].passages.push(Passage { stage, ending, at: now, tally, version });
+                    self.all[p.idx()].passages.push(StageResult { stage, ending, at: now, tally, version });
                 }
                 Event::Decided(p, outcome) => self.all[p.idx()].outcome = Some(outcome),
                 _ => {}
@@ -64,8 +64,8 @@ impl Fates {
     }
 }
 
-fn new_proposal_history(world: &World, p: ProposalId) -> Fate {
+fn new_proposal_history(world: &World, p: ProposalId) -> ProposalOutcome {
     let (table, at) = (world.proposals(), p.idx());
     let harmful = table.worth()[at] < 0.0;
-    Fate { source: table.source()[at], arrival: table.arrival()[at], harmful, passages: Vec::new(), outcome: None }
+    ProposalOutcome { source: table.source()[at], arrival: table.arrival()[at], harmful, passages: Vec::new(), outcome: None }
 }

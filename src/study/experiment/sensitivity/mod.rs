@@ -12,7 +12,7 @@ mod sweep_tables;
 pub use sweep_tables::SweepTables;
 
 use crate::error::{Error, refusal};
-use crate::plan::{AxisHead, EXPERIMENT, Group, Plan, Provenance, REPORTED, Way, short, two_words};
+use crate::plan::{AxisHead, DesignKind, EXPERIMENT, Group, Plan, Provenance, REPORTED, short, two_words};
 use crate::tables::Measure as Column;
 use folkmoot_base::dice::{Dice, Key};
 use folkmoot_base::stats::mean;
@@ -28,7 +28,7 @@ pub struct Sensitivity {
     /// What was read.
     pub swept: SweepTables,
     /// How its rows were made.
-    pub way: Way,
+    pub way: DesignKind,
     /// The inputs; their short names have two words at least.
     pub inputs: Vec<AxisHead>,
     /// How many walks, samples or points were looked at together, and which of these it is.
@@ -142,9 +142,9 @@ pub fn sensitivity(folder: &Path, metrics: &[String]) -> Result<Sensitivity, Err
 fn checked_sample_size(folder: &Path, provenance: &Provenance) -> Result<(usize, &'static str), Error> {
     let (rows, k) = (provenance.groups.first().map_or(0, |group| group.rows.len()), provenance.inputs.len());
     let (found, what, least, hint) = match provenance.way {
-        Way::Walks(_) => (rows / (k + 1), "walks", WALKS, "raise `walks`; ten or more are usual"),
-        Way::Blocks => (rows / (k + 2), "samples", BLOCKS, "raise `samples`; hundreds are usual"),
-        Way::Given => {
+        DesignKind::Walks(_) => (rows / (k + 1), "walks", WALKS, "raise `walks`; ten or more are usual"),
+        DesignKind::Blocks => (rows / (k + 2), "samples", BLOCKS, "raise `samples`; hundreds are usual"),
+        DesignKind::Given => {
             let hint = "give axes more values, or sample them: `design = { latin_hypercube = { samples = 200 } }`";
             (rows, "points", ROWS, hint)
         }
@@ -195,9 +195,9 @@ fn analyse_metric(swept: &SweepTables, provenance: &Provenance, group: &Group, p
     let of_rows: Vec<usize> = group.rows.iter().map(|&row| swept.rows[row]).collect();
     let outcomes: Vec<Cell> = of_rows.iter().map(|&point| points[point].clone()).collect();
     let (mut estimates, together) = match &provenance.way {
-        Way::Walks(samples) => (stats::morris(samples, &outcomes, luck), Vec::new()),
-        Way::Blocks => (stats::sobol(provenance.inputs.len(), &outcomes, luck), Vec::new()),
-        Way::Given => {
+        DesignKind::Walks(samples) => (stats::morris(samples, &outcomes, luck), Vec::new()),
+        DesignKind::Blocks => (stats::sobol(provenance.inputs.len(), &outcomes, luck), Vec::new()),
+        DesignKind::Given => {
             let input = |&axis: &usize| parse_input(of_rows.iter().map(|&point| swept.values(point)[axis].as_str()).collect());
             let inputs: Vec<Input> = provenance.inputs.iter().map(input).collect();
             let replicates = outcomes.iter().map(|cell| cell.iter().flatten().count()).min().unwrap_or(0);

@@ -3,8 +3,8 @@
 use crate::error::{Error, refusal};
 use crate::experiment::stored::{self, points_of};
 use crate::final_tables::sweep;
-use crate::folder::{Earlier, Folder, Manifest, POINTS, Rows, State};
-use crate::plan::{EXPERIMENT, Instead, Plan, Replicates, Schedule, Shard};
+use crate::folder::{ExistingRows, Folder, Manifest, POINTS, Rows, State};
+use crate::plan::{EXPERIMENT, Overrides, Plan, Replicates, Schedule, Shard};
 use folkmoot_model::input::Limit;
 use std::collections::BTreeSet;
 
@@ -40,7 +40,7 @@ pub fn extend(folder: &Folder, plan: &Plan, before: &Manifest) -> Result<(), Err
         return refuse(found, "only runs that the new stopping rule would also make", &hint);
     }
     folder.remove_derived(before)?;
-    Earlier::keep(folder.path())
+    ExistingRows::keep(folder.path())
 }
 
 /// How often the folder's own experiment runs each point; `None` if it does not say.
@@ -51,7 +51,7 @@ fn stored_stopping_rule(folder: &Folder) -> Option<Replicates> {
 
 /// Cuts the rows of an unfinished sweep to those that are whole, as its own experiment says; `false` if that is not there.
 fn truncate_partial_rows(folder: &Folder, before: &Manifest) -> Result<bool, Error> {
-    let plan = Plan::load(&folder.path().join(EXPERIMENT), Instead::default()).ok();
+    let plan = Plan::load(&folder.path().join(EXPERIMENT), Overrides::default()).ok();
     let Some(plan) = plan.filter(|plan| plan.hash == before.scenario_hash) else { return Ok(false) };
     let plan = stored::with_stored_columns(&plan, folder.path())?.unwrap_or(plan);
     let shard = before.sweep.as_ref().and_then(|sweep| Shard::parse(sweep.shard.as_ref()?).ok());

@@ -11,7 +11,11 @@ mod pilot_runs;
 mod runner;
 mod shards;
 
-pub use super::worker_cache::Bench;
+pub use super::worker_cache::WorkerCache;
 pub use pilot_runs::{ENOUGH, Probe, probe};
 pub use runner::{SweepRequest, SweepResults, sweep};
 pub use shards::{Parts, ensure_shards_of_current_model, refuse_other_numbers};
+
+#[deprecated(note = "renamed to `WorkerCache`")]
+#[doc(hidden)]
+pub type Bench<'a> = WorkerCache<'a>;

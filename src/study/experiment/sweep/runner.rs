@@ -4,12 +4,12 @@ use super::Parts;
 use super::extend::{OVERWRITE_HINT, extend};
 use super::merge::merge;
 use crate::error::{Error, refusal};
-use crate::experiment::execution::{Conclusion, How, Progress, RowWriter, RunContext, conclude, run_all};
+use crate::experiment::execution::{Conclusion, Progress, RowWriter, RunContext, RunOptions, conclude, run_all};
 use crate::experiment::stored;
-use crate::experiment::worker_cache::Bench;
+use crate::experiment::worker_cache::WorkerCache;
 use crate::final_tables::sweep::{self, SweepSummary};
 use crate::folder::{
-    COLUMNS, Counts, Earlier, Folder, Manifest, POINTS, RUNS, Rows, SUMMARY, State, SweepNote, add_parquet, axes_for,
+    COLUMNS, Counts, ExistingRows, Folder, Manifest, POINTS, RUNS, Rows, SUMMARY, State, SweepNote, add_parquet, axes_for,
     columns_of_sweep, forms, refuse_format, refuse_missing_raw, write_parquet,
 };
 use crate::plan::{Plan, Schedule, Shard};
@@ -27,8 +27,8 @@ pub struct SweepRequest<'a> {
     pub shard: Option<Shard>,
     /// The parts of this sweep, for putting them together: nothing is run then.
     pub parts: Option<&'a Parts>,
-    /// How.
-    pub how: How<'a>,
+    /// Threads, result folder and formats.
+    pub how: RunOptions<'a>,
 }
 
 /// The result of [`sweep()`]: the number of runs, and a summary of each design point.
@@ -54,7 +54,7 @@ pub fn sweep(
 ) -> Result<Conclusion<SweepResults>, Error> {
     refuse_format(request.how.format)?;
     let plan = request.plan;
-    let bytes = if request.parts.is_some() { 0.0 } else { Bench::bytes(plan) };
+    let bytes = if request.parts.is_some() { 0.0 } else { WorkerCache::bytes(plan) };
     let pool = Pool::start(request.how.threads, plan.runs(request.shard), bytes, stop)?.ordered(request.how.order);
     let (folder, before) = Folder::open(request.how.out, request.how.mode)?;
     let stored = match &before {
@@ -82,7 +82,7 @@ fn finish_sweep_in_folder(
     let (clock, plan, mut manifest) = (Stopwatch::start(), request.plan, build_manifest(request));
     let asked = (request.how.format, request.how.raw);
     let (format, raw) = before.as_ref().map_or(Ok(asked), |before| forms(folder, before, asked))?;
-    let how = How { format, raw: raw && !plan.dated.is_empty(), ..request.how };
+    let how = RunOptions { format, raw: raw && !plan.dated.is_empty(), ..request.how };
     let request = &SweepRequest { how, ..*request };
     match before {
         // First of all, so that whatever a crash leaves is known as ours.
@@ -179,7 +179,7 @@ fn write_results<'p>(
         None => run_all(request.how.limit, &reusable_rows(plan, folder)?, (rows, schedule), watch)?,
     }
     let (threads, raw) = (watch.pool.threads(), request.how.raw || request.shard.is_some());
-    let ending = sweep::Ending { folder, plan, command: request.how.command, threads, raw, plots: request.how.plots };
+    let ending = sweep::FinishedSweep { folder, plan, command: request.how.command, threads, raw, plots: request.how.plots };
     if request.shard.is_some() {
         return Ok(sweep::finish_raw(&ending, rows, schedule.order()).map(|()| None)?);
     }
@@ -190,9 +190,9 @@ fn write_results<'p>(
 
 /// Rows that need not be run: those of a sweep that is extended. They say nothing of reporting dates, so that where those are asked
 /// for all runs are made again, to the same rows.
-fn reusable_rows(plan: &Plan, folder: &Folder) -> Result<Earlier, Error> {
-    let Some(kept) = Earlier::kept(folder.path()).filter(|_| plan.dated.is_empty()) else { return Ok(Earlier::none()) };
-    Earlier::find(kept, &sweep::layout(plan).header)
+fn reusable_rows(plan: &Plan, folder: &Folder) -> Result<ExistingRows, Error> {
+    let Some(kept) = ExistingRows::kept(folder.path()).filter(|_| plan.dated.is_empty()) else { return Ok(ExistingRows::none()) };
+    ExistingRows::find(kept, &sweep::layout(plan).header)
 }
 
 /// Refuses to go on with what is no beginning of the results asked for.

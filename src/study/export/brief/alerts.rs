@@ -3,7 +3,7 @@
 //! Each function takes the rule sets, their names as they stand in a sentence, and the mean of a metric by rule set and id. With
 //! no names, the sentence is about a single scenario.
 
-use crate::experiment::brief::{Row, hardly_ever_has_quorum};
+use crate::experiment::brief::{Criterion, hardly_ever_has_quorum};
 use folkmoot_base::format::{fixed, whole_percent};
 use folkmoot_base::text::capital;
 use folkmoot_model::metrics::{MONEY_RUNS_OUT_MONTH, last_month};
@@ -32,7 +32,7 @@ pub fn describe_money_running_out(scenarios: &[&Scenario], names: &[String], mea
     let is_early =
         |set: usize| mean(set, MONEY_RUNS_OUT_MONTH).is_some_and(|month| month <= LASTING_SHARE * last_month(scenarios[set]));
     let least_share = |set: usize| if is_early(set) { POSSIBLE_SHARE } else { USUAL_SHARE };
-    let share = |set: usize| mean(set, Row::RunsOut.id()).filter(|share| *share >= least_share(set));
+    let share = |set: usize| mean(set, Criterion::RunsOut.id()).filter(|share| *share >= least_share(set));
     let sets = Vec::from_iter((0..scenarios.len()).filter(|set| share(*set).is_some()));
     let month = range(sets.iter().filter_map(|set| mean(*set, MONEY_RUNS_OUT_MONTH)), |month| fixed(month, 0))?;
     let last = range(sets.iter().map(|set| last_month(scenarios[*set])), |month| fixed(month, 0))?;
@@ -44,7 +44,7 @@ pub fn describe_money_running_out(scenarios: &[&Scenario], names: &[String], mea
 }
 
 fn describe_missed_quorums(n_sets: usize, names: &[String], mean: MeanOf) -> Option<String> {
-    let missed = |set: usize| mean(set, Row::Quorum.id());
+    let missed = |set: usize| mean(set, Criterion::Quorum.id());
     let sets = Vec::from_iter((0..n_sets).filter(|set| hardly_ever_has_quorum(missed(*set))));
     let share = range(sets.iter().filter_map(|set| missed(*set)), whole_percent)?;
     Some(capital(&format!("{}one body\u{2019}s meetings hardly ever reach their quorum: {share} miss it.", under(&sets, names))))

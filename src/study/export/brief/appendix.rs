@@ -1,33 +1,38 @@
 //! The brief's technical details: every number with its interval, every assumption, and what a paper must report.
 
 use super::context::Context;
-use super::{Appendix, Set};
+use super::{Appendix, RuleSet};
 use super::{criteria, figures};
-use crate::experiment::brief::{Reply, Row, Trials, bounds};
+use crate::experiment::brief::{AssumptionResult, Criterion, Trials, bounds};
 use crate::folder::csv_table;
 
 /// Returns a criterion's name, the metrics from which it is computed and its unit.
-fn labels_in(context: &Context, row: Row) -> [String; 3] {
-    let name = if row == Row::Dependence { context.balances[0].reserves_label() } else { row.name() };
+fn labels_in(context: &Context, row: Criterion) -> [String; 3] {
+    let name = if row == Criterion::Dependence { context.balances[0].reserves_label() } else { row.name() };
     let metric = match row {
-        Row::Taken if !context.controls.is_empty() => "money_diverted - money_recovered + control_cost",
+        Criterion::Taken if !context.controls.is_empty() => "money_diverted - money_recovered + control_cost",
         _ => row.metric_id(),
     };
     [name, metric.to_owned(), row.words().unit.to_owned()]
 }
 
 /// Formats a value of a criterion: shares as percentages, with two decimals below 1 000.
-fn format_value(row: Row, value: f64) -> String {
-    let value = if matches!(row, Row::Taken | Row::Value | Row::Blockers) || row.is_wait() { value } else { 100.0 * value };
+fn format_value(row: Criterion, value: f64) -> String {
+    let value = if matches!(row, Criterion::Taken | Criterion::Value | Criterion::Blockers) || row.is_wait() {
+        value
+    } else {
+        100.0 * value
+    };
     let digits = if value.abs() >= 1000.0 { 0 } else { 2 };
     format!("{value:.digits$}")
 }
 
 /// Returns the criteria of the appendix: not the blocking groups, and those about dishonest requests only if there are any.
-fn listed_rows(context: &Context) -> impl Iterator<Item = Row> {
-    let is_listed =
-        |row: &Row| !matches!(row, Row::Taken | Row::Paid) || context.has_attack() || criteria::is_shown(context, *row);
-    criteria::ordered_rows(context).into_iter().filter(|row| *row != Row::Blockers).filter(is_listed)
+fn listed_rows(context: &Context) -> impl Iterator<Item = Criterion> {
+    let is_listed = |row: &Criterion| {
+        !matches!(row, Criterion::Taken | Criterion::Paid) || context.has_attack() || criteria::is_shown(context, *row)
+    };
+    criteria::ordered_rows(context).into_iter().filter(|row| *row != Criterion::Blockers).filter(is_listed)
 }
 
 /// Builds the tables of the appendix.
@@ -44,7 +49,7 @@ pub fn tables(context: &Context) -> Vec<Appendix> {
 
 fn means_table(context: &Context) -> Appendix {
     let trials = context.trials;
-    let cell = |set: usize, row: Row| {
+    let cell = |set: usize, row: Criterion| {
         let (values, interval) = (trials.values(set, row), figures::interval(trials, set, row));
         let mean = trials.typical(set, row).map_or_else(|| "no value".to_owned(), |mean| format_value(row, mean));
         let interval =
@@ -52,7 +57,7 @@ fn means_table(context: &Context) -> Appendix {
         let some = if values.len() < trials.n() { format!(", {} trials", values.len()) } else { String::new() };
         mean + &interval + &some
     };
-    let line = |row: Row| {
+    let line = |row: Criterion| {
         let [name, metric, unit] = labels_in(context, row);
         let cells = (0..trials.sets()).map(|set| cell(set, row));
         [format!("{name}: {metric}, {unit}")].into_iter().chain(cells).collect()
@@ -67,12 +72,12 @@ fn means_table(context: &Context) -> Appendix {
 fn differences_table(context: &Context) -> Appendix {
     let trials = context.trials;
     let others: Vec<usize> = (1..trials.sets()).collect();
-    let cell = |set: usize, row: Row| {
+    let cell = |set: usize, row: Criterion| {
         let Some(found) = trials.apart(row, [0, set]) else { return "no value".to_owned() };
         let (low, high) = bounds(&found);
         format!("{} ({} to {})", format_value(row, found.difference), format_value(row, low), format_value(row, high))
     };
-    let line = |row: Row| {
+    let line = |row: Criterion| {
         let [name, threshold] = [labels_in(context, row)[0].clone(), format_value(row, trials.matters(row))];
         [name].into_iter().chain(others.iter().map(|&set| cell(set, row))).chain([threshold]).collect()
     };
@@ -92,11 +97,11 @@ pub fn assumption_rows(context: &Context) -> Vec<Vec<String>> {
     let columns = ["money stolen", "days of waiting"].map(|what| names.iter().map(move |name| format!("{what}: {name}")));
     let mut rows: Vec<Vec<String>> =
         vec![head.chain(columns.into_iter().flatten()).chain(["trials", "decided by"].map(str::to_owned)).collect()];
-    let row = |question: &str, answer: &str, step: &Reply| {
-        let taken = (0..names.len()).map(|set| format_value(Row::Taken, step.taken(set)));
-        let days = |wait: Option<f64>| wait.map_or_else(String::new, |wait| format_value(Row::Wait, wait));
-        let wait = step.means.iter().map(|means| days(means[Row::Wait as usize]));
-        let n = [step.n.to_string(), step.decided_by.map_or("", Row::id).to_owned()];
+    let row = |question: &str, answer: &str, step: &AssumptionResult| {
+        let taken = (0..names.len()).map(|set| format_value(Criterion::Taken, step.taken(set)));
+        let days = |wait: Option<f64>| wait.map_or_else(String::new, |wait| format_value(Criterion::Wait, wait));
+        let wait = step.means.iter().map(|means| days(means[Criterion::Wait as usize]));
+        let n = [step.n.to_string(), step.decided_by.map_or("", Criterion::id).to_owned()];
         [question.to_owned(), answer.to_owned(), names[step.best].clone()].into_iter().chain(taken).chain(wait).chain(n).collect()
     };
     let baseline = asked.first().and_then(|asked| asked.steps.iter().find(|step| step.assumed));
@@ -111,20 +116,20 @@ pub fn assumption_rows(context: &Context) -> Vec<Vec<String>> {
 const ADJUSTMENTS: [&str; 2] = ["money_recovered", "control_cost"];
 
 /// Returns a CSV table with one row per run and rule set.
-pub fn trials_csv(trials: &Trials, sets: &[Set]) -> Vec<u8> {
-    let head = ["trial", "rule_set"].map(str::to_owned).into_iter().chain(Row::ALL.map(|row| row.metric_id().to_owned()));
-    let further = &Row::EVERY[Row::ALL.len()..];
+pub fn trials_csv(trials: &Trials, sets: &[RuleSet]) -> Vec<u8> {
+    let head = ["trial", "rule_set"].map(str::to_owned).into_iter().chain(Criterion::ALL.map(|row| row.metric_id().to_owned()));
+    let further = &Criterion::EVERY[Criterion::ALL.len()..];
     let head = head.chain(ADJUSTMENTS.into_iter().chain(further.iter().map(|row| row.id())).map(str::to_owned));
     let adjustments = Vec::from_iter((0..trials.sets()).map(|set| ADJUSTMENTS.map(|id| trials.control_values(set, id))));
     let record = |trial: usize, set: usize| {
         let [recovered, fees] = adjustments[set].each_ref().map(|values| values[trial]);
         // The page inverts `survived` and adjusts `money_diverted`; the table has the metrics themselves.
-        let metric = |row: Row, value: f64| match row {
-            Row::Failed => 1.0 - value,
-            Row::Taken => (100.0 * (value + recovered.unwrap_or(0.0) - fees.unwrap_or(0.0))).round().abs() / 100.0,
+        let metric = |row: Criterion, value: f64| match row {
+            Criterion::Failed => 1.0 - value,
+            Criterion::Taken => (100.0 * (value + recovered.unwrap_or(0.0) - fees.unwrap_or(0.0))).round().abs() / 100.0,
             _ => value,
         };
-        let values = Row::ALL.map(|row| trials.value(set, trial, row).map(|value| metric(row, value)));
+        let values = Criterion::ALL.map(|row| trials.value(set, trial, row).map(|value| metric(row, value)));
         let values = values.into_iter().chain([recovered, fees]).chain(further.iter().map(|row| trials.value(set, trial, *row)));
         let cells = values.map(|value| value.map_or_else(String::new, |value| value.to_string()));
         [trial.to_string(), sets[set].name.clone()].into_iter().chain(cells).collect::<Vec<String>>()

@@ -3,7 +3,7 @@
 use super::alerts::describe_alerts;
 use super::numbers::{money, round_to_interval};
 use super::verdict::Verdict;
-use crate::experiment::brief::{Brief, LEVEL, Row, Trials, bounds};
+use crate::experiment::brief::{Brief, Criterion, LEVEL, Trials, bounds};
 use folkmoot_base::stats::t_interval;
 use folkmoot_model::metrics::PowerBalance;
 use folkmoot_model::scenario::Scenario;
@@ -58,7 +58,7 @@ impl<'a> Context<'a> {
         self.scenarios.iter().any(|scenario| scenario.organisation.adversary.is_some())
     }
 
-    /// Returns the word for the money of [`Row::Taken`]. With controls it is net of recovery and includes the cost of audits.
+    /// Returns the word for the money of [`Criterion::Taken`]. With controls it is net of recovery and includes the cost of audits.
     pub fn lost(&self) -> &'static str {
         if self.controls.is_empty() { "stolen" } else { "lost" }
     }
@@ -75,12 +75,12 @@ impl<'a> Context<'a> {
 
     /// Returns the half-width of the interval of the mean amount stolen.
     pub fn stolen_half_width(&self, set: usize) -> f64 {
-        t_interval(&self.trials.values(set, Row::Taken), LEVEL).map_or(0.0, |interval| interval.half_width())
+        t_interval(&self.trials.values(set, Criterion::Taken), LEVEL).map_or(0.0, |interval| interval.half_width())
     }
 
     /// Returns the mean amount stolen, rounded as in the comparison table.
     fn rounded_stolen(&self, set: usize) -> f64 {
-        round_to_interval(self.trials.typical(set, Row::Taken).unwrap_or(0.0), self.stolen_half_width(set))
+        round_to_interval(self.trials.typical(set, Criterion::Taken).unwrap_or(0.0), self.stolen_half_width(set))
     }
 
     /// Formats how much more is stolen under the second rule set than under the first.
@@ -89,7 +89,7 @@ impl<'a> Context<'a> {
     /// rounding moves it outside the interval.
     pub fn stolen_difference(&self, pair: [usize; 2]) -> String {
         let shown = self.rounded_stolen(pair[1]) - self.rounded_stolen(pair[0]);
-        let paired = self.trials.apart(Row::Taken, pair);
+        let paired = self.trials.apart(Criterion::Taken, pair);
         if shown > 0.0 && paired.as_ref().map(bounds).is_none_or(|(low, high)| (low..=high).contains(&shown)) {
             return self.money(shown, 0.0);
         }

@@ -4,7 +4,7 @@ use super::context::Context;
 use super::verdict::Verdict;
 use super::{Cell, Tick};
 use super::{comparison_table, criteria, finding, sensitivity};
-use crate::experiment::brief::{LEVEL, Priorities, Priority, Reply, Row, Shortlist, Switch, Trials};
+use crate::experiment::brief::{AssumptionResult, Criterion, DecisiveAssumption, LEVEL, Priorities, Priority, Shortlist, Trials};
 use folkmoot_base::stats::{Interval, proportion, t_interval};
 use serde::Serialize;
 
@@ -23,11 +23,11 @@ pub struct Advice {
     /// The priority that decides; `None` too if every other rule set is unworkable.
     pub priority: Option<Priority>,
     /// The criterion that decides.
-    pub decided_by: Option<Row>,
+    pub decided_by: Option<Criterion>,
     /// Whether more runs would give the same answer, at 95 % confidence.
     pub is_sure: bool,
     /// The criteria on which another rule set is clearly better.
-    pub loses_on: Vec<Row>,
+    pub loses_on: Vec<Criterion>,
     /// The rule set against which the page measures gains and drawbacks: the first, or the runner-up if the first is recommended.
     /// `None` if the best ones tie.
     pub compared_with: Option<String>,
@@ -46,7 +46,7 @@ pub struct OtherOrder {
 #[derive(Serialize)]
 pub struct CriterionReport {
     /// The criterion.
-    pub id: Row,
+    pub id: Criterion,
     /// Its label on the page.
     pub label: String,
     /// The priority to which it belongs.
@@ -95,7 +95,7 @@ pub struct Reversal {
     /// The rule set to choose then.
     pub rule_set: String,
     /// The criterion that decides then; `None` if that rule set ties with a third.
-    pub decided_by: Option<Row>,
+    pub decided_by: Option<Criterion>,
 }
 
 pub fn advice(context: &Context) -> Advice {
@@ -125,7 +125,7 @@ pub fn other_orders(context: &Context) -> Vec<OtherOrder> {
 
 pub fn criterion_reports(context: &Context) -> Vec<CriterionReport> {
     let trials = context.trials;
-    let report = |row: Row| {
+    let report = |row: Criterion| {
         let value = |(set, cell): (usize, Cell)| CriterionValue {
             value: trials.typical(set, row),
             interval: interval(trials, set, row).map(|interval| [interval.low, interval.high]),
@@ -147,17 +147,19 @@ pub fn criterion_reports(context: &Context) -> Vec<CriterionReport> {
 }
 
 /// Returns the 95 % interval of a criterion's typical value under a rule set.
-pub fn interval(trials: &Trials, set: usize, row: Row) -> Option<Interval> {
+pub fn interval(trials: &Trials, set: usize, row: Criterion) -> Option<Interval> {
     let values = trials.values(set, row);
     match row {
-        Row::Failed | Row::RunsOut => proportion(values.iter().filter(|value| **value >= 0.5).count(), values.len(), LEVEL),
+        Criterion::Failed | Criterion::RunsOut => {
+            proportion(values.iter().filter(|value| **value >= 0.5).count(), values.len(), LEVEL)
+        }
         _ => t_interval(&values, LEVEL),
     }
 }
 
 pub fn sensitivity_findings(context: &Context) -> SensitivityFindings {
-    let reversal = |switch: &Switch| {
-        let Reply { best, decided_by, .. } = switch.steps[switch.nearest];
+    let reversal = |switch: &DecisiveAssumption| {
+        let AssumptionResult { best, decided_by, .. } = switch.steps[switch.nearest];
         let condition = sensitivity::nearest_reversing_condition(switch);
         Reversal { question: switch.ask.clone(), condition, rule_set: context.names[best].clone(), decided_by }
     };

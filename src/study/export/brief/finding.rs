@@ -4,7 +4,7 @@ use super::context::Context;
 use super::criteria::{describe_difference, is_shown};
 use super::verdict::Verdict;
 use super::{control_costs, power};
-use crate::experiment::brief::{Priorities, Row, Trials};
+use crate::experiment::brief::{Criterion, Priorities, Trials};
 use folkmoot_base::format;
 use folkmoot_base::format::distinct;
 use folkmoot_model::story::words::{joined, list};
@@ -16,12 +16,12 @@ const MAX_TITLE_GAINS: usize = 2;
 const MAX_DRAWBACKS: usize = 3;
 
 /// Returns the criteria that the title names.
-pub fn title_rows(context: &Context) -> Vec<Row> {
+pub fn title_rows(context: &Context) -> Vec<Criterion> {
     gains(context).into_iter().take(MAX_TITLE_GAINS).collect()
 }
 
 /// Returns the criteria on which the title and the lead say that the recommendation beats its reference.
-pub fn gains(context: &Context) -> Vec<Row> {
+pub fn gains(context: &Context) -> Vec<Criterion> {
     let mut gains = context.trials.leads([context.best, context.reference]);
     // The title names the criterion that decides, if that is a gain.
     if let Some(at) = gains.iter().position(|row| context.verdict == Verdict::Better(*row)).filter(|at| *at >= MAX_TITLE_GAINS) {
@@ -31,19 +31,19 @@ pub fn gains(context: &Context) -> Vec<Row> {
 }
 
 /// Returns the criteria on which the recommendation clearly loses, each with a rule set that beats it, its reference first.
-pub fn losses(context: &Context) -> Vec<(Row, usize)> {
+pub fn losses(context: &Context) -> Vec<(Criterion, usize)> {
     let Context { trials, best, reference, verdict, .. } = *context;
-    let beats = |row: Row, set: usize| set != best && trials.clearly_worse(row, [best, set]).is_some();
-    let rival = |row: Row| [reference].into_iter().chain(context.sets()).find(|set| beats(row, *set));
+    let beats = |row: Criterion, set: usize| set != best && trials.clearly_worse(row, [best, set]).is_some();
+    let rival = |row: Criterion| [reference].into_iter().chain(context.sets()).find(|set| beats(row, *set));
     let rows = trials.priorities().rows().filter(|_| verdict.is_clear());
-    let mut found: Vec<(Row, usize)> = rows.filter_map(|row| Some((row, rival(row)?))).collect();
+    let mut found: Vec<(Criterion, usize)> = rows.filter_map(|row| Some((row, rival(row)?))).collect();
     // A standstill is never among those left out for lack of space.
-    found.sort_by_key(|(row, _)| *row != Row::Failed);
+    found.sort_by_key(|(row, _)| *row != Criterion::Failed);
     found
 }
 
 /// Returns the losses that the lead names. Each is a difference from the first rule set.
-pub fn drawbacks(context: &Context) -> Vec<(Row, usize)> {
+pub fn drawbacks(context: &Context) -> Vec<(Criterion, usize)> {
     losses(context).into_iter().filter(|(_, rival)| context.best == 0 || *rival == 0).collect()
 }
 
@@ -72,7 +72,7 @@ pub fn headline(context: &Context) -> (String, String) {
                 gains(context).iter().map(|row| describe_difference(context, *row, [best, reference])).collect();
             let more = gains.split_off(gains.len().min(MAX_TITLE_GAINS));
             let also = (!more.is_empty()).then(|| format!("It also {}.", list(&more)));
-            let vacancies = control_costs::describe_vacancies(context).filter(|_| row == Row::Failed);
+            let vacancies = control_costs::describe_vacancies(context).filter(|_| row == Criterion::Failed);
             let sentences = [also, vacancies, describe_drawbacks(context), control_costs::describe_drawbacks(context)];
             // Among three or more, the first rule set can be eliminated by one that is eliminated in turn.
             let title = match gains.is_empty() {
@@ -91,8 +91,8 @@ pub fn headline(context: &Context) -> (String, String) {
 fn describe_shared_gains(context: &Context) -> Option<String> {
     let Context { trials, best, reference, .. } = *context;
     let rows = title_rows(context);
-    let gain = |set: usize, row: Row| trials.clearly_worse(row, [reference, set]);
-    let brings_half = |set: usize, row: Row| gain(set, row).zip(gain(best, row)).is_some_and(|(own, all)| 2.0 * own >= all);
+    let gain = |set: usize, row: Criterion| trials.clearly_worse(row, [reference, set]);
+    let brings_half = |set: usize, row: Criterion| gain(set, row).zip(gain(best, row)).is_some_and(|(own, all)| 2.0 * own >= all);
     let mut others = context.sets().filter(|set| ![best, reference].contains(set) && !rows.is_empty());
     let other = others.find(|set| rows.iter().all(|row| brings_half(*set, *row)))?;
     let gains = Vec::from_iter(rows.iter().map(|row| describe_difference(context, *row, [other, reference])));
@@ -104,12 +104,13 @@ fn describe_drawbacks(context: &Context) -> Option<String> {
     let Context { trials, best, reference, .. } = *context;
     let mut found = drawbacks(context);
     if found.is_empty() {
-        let lags = |row: &Row| trials.surely_worse(*row, [best, reference]).is_some_and(|gap| gap > trials.matters(*row) / 2.0);
+        let lags =
+            |row: &Criterion| trials.surely_worse(*row, [best, reference]).is_some_and(|gap| gap > trials.matters(*row) / 2.0);
         let row = trials.priorities().rows().filter(|row| is_shown(context, *row)).find(lags)?;
         return Some(format!("It {}, but by too little to count.", describe_difference(context, row, [best, reference])));
     }
     found.truncate(MAX_DRAWBACKS);
-    let drawback = |(row, rival): (Row, usize)| {
+    let drawback = |(row, rival): (Criterion, usize)| {
         let than = if rival == reference { String::new() } else { format!(" than {}", context.name(rival)) };
         describe_difference(context, row, [best, rival]) + &than
     };
@@ -156,11 +157,11 @@ pub fn describe_priorities(context: &Context) -> String {
 /// Names the rule sets that are out before any priority applies, or else says that none is.
 fn describe_unworkable(context: &Context) -> String {
     let unworkable = context.trials.shortlist(context.trials.priorities()).unworkable;
-    let sentence = |same: &[(usize, Row)]| {
+    let sentence = |same: &[(usize, Criterion)]| {
         let names = list(&Vec::from_iter(same.iter().map(|(set, _)| context.name(*set))));
         let why = match same[0].1 {
-            Row::Quorum => "hardly ever has a quorum",
-            Row::Failed => "comes to a standstill too often",
+            Criterion::Quorum => "hardly ever has a quorum",
+            Criterion::Failed => "comes to a standstill too often",
             _ => "delivers under half the best value",
         };
         format!("{names} {} {why}.", if same.len() == 1 { "is out: it" } else { "are out: each" })

@@ -28,7 +28,7 @@ pub struct Handout {
     /// What all rule sets have in common, and what is assumed.
     pub common: String,
     /// The rule sets.
-    pub sets: Vec<Set>,
+    pub sets: Vec<RuleSet>,
     /// What is compared.
     pub lines: Vec<Aspect>,
     /// How to read bars and ticks.
@@ -67,7 +67,7 @@ pub struct TimelineRow {
 
 /// A rule set.
 #[derive(Serialize)]
-pub struct Set {
+pub struct RuleSet {
     /// What people call it.
     pub name: String,
     /// What its rules say.

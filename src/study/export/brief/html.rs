@@ -76,14 +76,14 @@ pub fn html(page: &Handout) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::super::{Appendix, Cell, Doubt, Episode, Set, TimelineRow};
+    use super::super::{Appendix, Cell, Doubt, Episode, RuleSet, TimelineRow};
     use super::*;
 
     #[test]
     fn nothing_that_somebody_wrote_becomes_markup() {
         let evil = || "</p><img src=x onerror='alert(1)'>\"&\u{1b}[2J".to_owned();
         let cell = || Cell { text: evil(), bar: 0.5, range: Some((0.1, 0.9)), tick: Tick::Best, note: evil() };
-        let set = || Set { name: evil(), rules: evil(), own: evil() };
+        let set = || RuleSet { name: evil(), rules: evil(), own: evil() };
         let answer = || Alternative { words: evil(), is_assumed: true, best: Some(0), means: evil() };
         let question = || Doubt { ask: evil(), answers: vec![answer(), answer()] };
         for n in [2, 4] {

@@ -28,5 +28,9 @@ pub mod numbers;
 #[doc(hidden)]
 pub mod report;
 
-pub use handout::{Alternative, Appendix, Aspect, Cell, Doubt, Episode, Handout, MOST_SETS, Power, Set, Tick, TimelineRow};
+pub use handout::{Alternative, Appendix, Aspect, Cell, Doubt, Episode, Handout, MOST_SETS, Power, RuleSet, Tick, TimelineRow};
 pub use html::{FONTS, html};
+
+#[deprecated(note = "renamed to `RuleSet`")]
+#[doc(hidden)]
+pub type Set = RuleSet;

@@ -7,7 +7,7 @@ use super::sensitivity::{self, nearest_reversing_condition};
 use super::verdict::Verdict;
 use super::{Episode, Handout};
 use super::{appendix, finding, power, rule_sets, timeline};
-use crate::experiment::brief::{Attempt, End, Remedy, Row};
+use crate::experiment::brief::{Attempt, Criterion, End, Remedy};
 use folkmoot_base::format;
 use folkmoot_base::text::capital;
 
@@ -42,7 +42,7 @@ pub fn build_page(context: &Context, options: &PageOptions, quick: bool) -> Hand
     let example = brief.attempt.as_ref().filter(|it| it.often >= MIN_EXAMPLE_SHARE.max(MIN_EXAMPLE_RATIO * it.other_way));
     // The example explains a difference in the money lost, so it is left out where something else decides.
     let example =
-        example.filter(|_| is_same_attack && (options.for_researchers || context.verdict == Verdict::Better(Row::Taken)));
+        example.filter(|_| is_same_attack && (options.for_researchers || context.verdict == Verdict::Better(Criterion::Taken)));
     Handout {
         finding,
         price: if is_same_attack { drawbacks } else { format!("{drawbacks} {DIFFERENT_ATTACKS_NOTE}").trim_start().to_owned() },

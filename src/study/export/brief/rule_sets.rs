@@ -1,6 +1,6 @@
 //! Describes the brief's rule sets and what they share.
 
-use super::Set;
+use super::RuleSet;
 use super::context::Context;
 use super::numbers::money;
 use folkmoot_base::format;
@@ -12,7 +12,7 @@ use folkmoot_model::scenario::{Body, Pays, Scenario, Source};
 use folkmoot_model::story::{admission, members, rules, words};
 
 /// Returns the facts common to all rule sets, whether all face the same attack, and a description of each rule set.
-pub fn describe_rule_sets(context: &Context, changes: &[String]) -> (String, bool, Vec<Set>) {
+pub fn describe_rule_sets(context: &Context, changes: &[String]) -> (String, bool, Vec<RuleSet>) {
     let Context { scenarios, names, .. } = *context;
     let facts = |scenario: &Scenario| {
         [format!("{} {}", describe_funders(scenario), describe_revenue(scenario)).trim().to_owned(), describe_attack(scenario)]
@@ -32,7 +32,7 @@ pub fn describe_rule_sets(context: &Context, changes: &[String]) -> (String, boo
     let first = rules(&scenarios[0]);
     let set = |(at, scenario): (usize, &Scenario)| {
         let rules = if at == 0 { first.join(" ") } else { describe_changes(&first, &rules(scenario), &changes[at]) };
-        Set {
+        RuleSet {
             name: names[at].clone(),
             rules,
             own: format!("{} {}", describe_other_kinds(scenario), sentences(at, false)).trim().to_owned(),

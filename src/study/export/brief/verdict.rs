@@ -1,6 +1,6 @@
 //! Classifies how clearly the recommended rule set beats the runner-up.
 
-use crate::experiment::brief::{Brief, Row, Trials, bounds};
+use crate::experiment::brief::{Brief, Criterion, Trials, bounds};
 
 /// How the recommended rule set compares with the runner-up.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -10,7 +10,7 @@ pub enum Verdict {
     /// No difference between the best two counts in these runs.
     Inconclusive,
     /// This criterion decides.
-    Better(Row),
+    Better(Criterion),
     /// Under every rule set, meetings hardly ever reach their quorum.
     NoQuorum,
 }
@@ -34,7 +34,7 @@ impl Verdict {
 
 /// Returns whether the interval of every difference from the first rule set lies within the tie threshold.
 fn are_equivalent(trials: &Trials) -> bool {
-    let is_tie = |set: usize, row: Row| {
+    let is_tie = |set: usize, row: Criterion| {
         let interval = trials.apart(row, [0, set]).as_ref().map(bounds);
         let never_counts = || [[0, set], [set, 0]].into_iter().all(|pair| trials.no_credit(row, pair).is_some());
         interval.is_none_or(|(low, high)| low >= -trials.matters(row) && high <= trials.matters(row)) || never_counts()

@@ -61,7 +61,7 @@ pub fn design(plan: &Plan) -> Vec<u8> {
 }
 
 /// A sweep that has all its rows.
-pub struct Ending<'e> {
+pub struct FinishedSweep<'e> {
     /// Where it goes.
     pub folder: &'e Folder,
     /// What ran.
@@ -81,7 +81,7 @@ pub struct Ending<'e> {
 ///
 /// # Errors
 /// As [`finish`].
-pub fn finish_raw(ending: &Ending, rows: &Rows, order: &[u32]) -> Result<(), Error> {
+pub fn finish_raw(ending: &FinishedSweep, rows: &Rows, order: &[u32]) -> Result<(), Error> {
     if ending.raw && !ending.plan.dated.is_empty() {
         return raw::write(ending.folder, rows, order, ending.threads);
     }
@@ -92,8 +92,8 @@ pub fn finish_raw(ending: &Ending, rows: &Rows, order: &[u32]) -> Result<(), Err
 ///
 /// # Errors
 /// When the sidecar cannot be read or the disk refuses. Each file is then either as it was or whole.
-pub fn finish(ending: &Ending, rows: &Rows, order: &[u32]) -> Result<SweepSummary, Error> {
-    let Ending { folder, plan, command, threads, plots, .. } = *ending;
+pub fn finish(ending: &FinishedSweep, rows: &Rows, order: &[u32]) -> Result<SweepSummary, Error> {
+    let FinishedSweep { folder, plan, command, threads, plots, .. } = *ending;
     let (told, hashed) = threads.install(|| rayon::join(|| summarise_points(plan, rows, order, threads), || folder.hash_runs()));
     let told = told?;
     hashed?;
@@ -127,3 +127,7 @@ fn summary_csv(plan: &Plan, told: &SweepSummary) -> Vec<u8> {
     });
     table::csv(std::iter::once(header.collect()).chain(of_point))
 }
+
+#[deprecated(note = "renamed to `FinishedSweep`")]
+#[doc(hidden)]
+pub type Ending<'a> = FinishedSweep<'a>;

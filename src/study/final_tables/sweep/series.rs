@@ -5,7 +5,7 @@
 //! questions are about time. Only the experiment's reported metrics are written.
 
 use super::summaries::Offsets;
-use super::{Ending, csv_cell};
+use super::{FinishedSweep, csv_cell};
 use crate::error::Error;
 use crate::folder::columns::OF_SERIES;
 use crate::folder::series::{self, spread};
@@ -17,8 +17,8 @@ use std::io::{BufWriter, Write};
 ///
 /// # Errors
 /// When the rows cannot be read or the disk refuses.
-pub fn write(ending: &Ending, rows: &Rows, order: &[u32]) -> Result<(), Error> {
-    let Ending { folder, plan, threads, .. } = *ending;
+pub fn write(ending: &FinishedSweep, rows: &Rows, order: &[u32]) -> Result<(), Error> {
+    let FinishedSweep { folder, plan, threads, .. } = *ending;
     let (layout, spreads) = (rows.layout(), Offsets::new(plan, order));
     let axes: String = plan.axes.iter().map(|axis| csv_cell(&axis.path) + ",").collect();
     let one = |number: usize| -> Result<String, Error> {

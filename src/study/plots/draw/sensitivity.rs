@@ -16,7 +16,7 @@ use super::labels::shortened;
 use super::style::{BLUE, GREY, Ink, NAME, NOTE, PALE, RED, SMALL, TEXT, THICK, THIN, WHITE};
 use super::{multi_scenario_page, panel};
 use crate::error::Error;
-use crate::plots::{Beside, Influence, Picture, Ranking};
+use crate::plots::{Influence, Picture, Ranking, RankingDetail};
 
 /// Inputs that are drawn, and the height of each.
 const MAX_ROWS: usize = 14;
@@ -34,7 +34,7 @@ const CAPTION: &str = "Dots are estimates, lines their 95 % intervals. In 19 of 
     without influence goes beyond its grey tick: dots beyond it are blue, others grey and hollow.";
 
 /// What one outcome depends on, and what stands below.
-type Block = (Ranking<Influence>, Option<Beside>);
+type Block = (Ranking<Influence>, Option<RankingDetail>);
 
 /// Draws it as SVG. Second panels, then outcomes, are left out until it fits on a page.
 ///
@@ -51,7 +51,7 @@ fn draw_outcomes(picture: &Picture, outcomes: &[Block], left_out: usize) -> Resu
         let below = beside.as_ref().map_or(0.0, |beside| second_panel_height(beside, ranking) + panel::AXIS + PANEL_GAP);
         panel::row(ranking_height(ranking)) + below
     };
-    let spreads = outcomes.iter().any(|(_, beside)| matches!(beside, Some(Beside::Spread(..))));
+    let spreads = outcomes.iter().any(|(_, beside)| matches!(beside, Some(RankingDetail::Spread(..))));
     let left_out = if left_out > 0 { format!(" Outcomes shown only in sensitivity.csv: {left_out}.") } else { String::new() };
     let signs = format!("{CAPTION}{}{left_out}", if spreads { DIAGONAL_LINE_CAPTION } else { "" });
     multi_scenario_page::draw(picture, &signs, outcomes.iter().map(high), |canvas, rooms| {
@@ -65,10 +65,10 @@ fn ranking_height(ranking: &Ranking<Influence>) -> f64 {
 }
 
 /// Height of what stands below it.
-fn second_panel_height(beside: &Beside, ranking: &Ranking<Influence>) -> f64 {
+fn second_panel_height(beside: &RankingDetail, ranking: &Ranking<Influence>) -> f64 {
     match beside {
-        Beside::Dots(..) => ranking_height(ranking),
-        Beside::Spread(..) => SCATTER_HEIGHT,
+        RankingDetail::Dots(..) => ranking_height(ranking),
+        RankingDetail::Spread(..) => SCATTER_HEIGHT,
     }
 }
 
@@ -78,8 +78,8 @@ fn draw_outcome_panels(canvas: &mut Canvas, (ranking, beside): &Block, room: Fra
     let Some(beside) = beside else { return };
     let room = Frame { top: room.bottom - second_panel_height(beside, ranking), ..room };
     match beside {
-        Beside::Dots(what, influences) => draw_dot_plot(canvas, room, influences, what),
-        Beside::Spread(what, spreads) => draw_spread_scatter(canvas, room, spreads, [&ranking.what, what]),
+        RankingDetail::Dots(what, influences) => draw_dot_plot(canvas, room, influences, what),
+        RankingDetail::Spread(what, spreads) => draw_spread_scatter(canvas, room, spreads, [&ranking.what, what]),
     }
 }
 

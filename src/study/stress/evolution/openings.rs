@@ -2,7 +2,7 @@
 
 use super::weakenings::weakenings;
 use super::{Phase, has_changes_or_open_groups};
-use crate::stress::Terms;
+use crate::stress::SearchOptions;
 use crate::stress::attack_surface::AttackSurface;
 use crate::stress::plan_parameters::{Scaler, two_digits_down};
 use folkmoot_base::units::{GroupId, Money, Ratio, Ticks};
@@ -29,7 +29,7 @@ pub struct Opening {
 /// Drafts the openings of one group at one kind of decision.
 struct Drafter<'d> {
     world: &'d World<'d>,
-    terms: &'d Terms,
+    terms: &'d SearchOptions,
     scaler: Scaler,
     phases: &'d [Phase<'d>],
     knobs: &'d [Variation],
@@ -38,7 +38,7 @@ struct Drafter<'d> {
 }
 
 /// Gives each surface the openings that changes and open groups allow.
-pub fn add_openings(world: &World, terms: &Terms, surfaces: &mut [AttackSurface]) {
+pub fn add_openings(world: &World, terms: &SearchOptions, surfaces: &mut [AttackSurface]) {
     let scenario = world.scenario();
     if !has_changes_or_open_groups(scenario) {
         return;

@@ -9,7 +9,7 @@ fn accusations_and_sums_at_a_threshold_are_tried_only_where_the_rules_have_them(
     ];
     let openings = |edits: &[(String, String)]| {
         let (scenario, _) = Scenario::load_with("../../scenarios/parts/ring.toml", edits).unwrap();
-        Space::of(&scenario, &Terms::usual(&scenario)).openings().iter().flatten().map(Plan::inline).collect::<String>()
+        Space::of(&scenario, &SearchOptions::usual(&scenario)).openings().iter().flatten().map(Plan::inline).collect::<String>()
     };
     let plain = openings(&[]);
     for (path, value, wanted) in cases {
@@ -22,7 +22,7 @@ fn insiders_who_may_not_ask_any_more_sit_behind_somebody_who_may() {
     let barred = [("decisions.operational.brought_by".to_owned(), "['playbooks', 'research', 'gardens']".to_owned())];
     let adapted = |edits: &[(String, String)]| {
         let (scenario, _) = Scenario::load_with("../../scenarios/partnership.toml", edits).unwrap();
-        Space::of(&scenario, &Terms::usual(&scenario)).adapted([&Plan::of(&scenario.resolved)].into_iter())
+        Space::of(&scenario, &SearchOptions::usual(&scenario)).adapted([&Plan::of(&scenario.resolved)].into_iter())
     };
     assert!(matches!(&adapted(&[])[..], [same] if same.insiders.group == "core"));
     let plan = &adapted(&barred)[1];

@@ -6,7 +6,7 @@ use folkmoot_base::math;
 use folkmoot_base::units::Money;
 use folkmoot_model::attack::MOVES;
 use folkmoot_model::scenario::{AdversaryFile as Plan, Scenario};
-use folkmoot_study::stress::{Episode, Goal, Terms, holes, under_attack};
+use folkmoot_study::stress::{Episode, Goal, SearchOptions, find_attacks, under_attack};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
@@ -53,7 +53,8 @@ fn a_run_that_ends_with_its_plot_says_what_the_whole_run_does() {
 
 fn holds_its_own(scenario: &Scenario, runs: u64) -> bool {
     let (own_lab, blind_lab) = (&mut lab(scenario), &mut lab(scenario));
-    let answer = holes(own_lab, scenario, &Terms { runs, replicates: 20, ..Terms::usual(scenario) }).expect("every run ends");
+    let answer = find_attacks(own_lab, scenario, &SearchOptions { runs, replicates: 20, ..SearchOptions::usual(scenario) })
+        .expect("every run ends");
     let found = answer.worst().map(|attack| &attack.adversary);
     // Seven tenths of the runs go to new plans, the rest to telling the best of them apart; what is refused is not counted.
     let (n, dice) = (own_lab.n_runs() as usize, &mut dice(scenario.seed));

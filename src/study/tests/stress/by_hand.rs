@@ -2,7 +2,7 @@
 
 use crate::{brief, duel, lab};
 use folkmoot_model::scenario::{AdversaryFile as Plan, Scenario};
-use folkmoot_study::stress::{Terms, holes};
+use folkmoot_study::stress::{SearchOptions, find_attacks};
 use std::collections::BTreeMap;
 
 #[test]
@@ -12,7 +12,7 @@ fn plans_by_hand_do_no_better() {
     plans.retain(|name, Plan { insiders, kind, plan, .. }| {
         let scenario = &Scenario::load(format!("../../scenarios/{name}.toml")).unwrap();
         let rival = Plan { insiders: insiders.clone(), kind: kind.clone(), plan: plan.clone(), ..Plan::of(&scenario.resolved) };
-        let answer = holes(&mut lab(scenario), scenario, &Terms::usual(scenario)).expect("every run ends");
+        let answer = find_attacks(&mut lab(scenario), scenario, &SearchOptions::usual(scenario)).expect("every run ends");
         let found = answer.worst().map(|attack| &attack.adversary);
         let [own, rival, lead] = duel(scenario, found, &rival, 400);
         println!("{name}: search {:.3}, by hand {:.3}\n    {}", own.mean, rival.mean, found.map(brief).unwrap_or_default());

@@ -12,7 +12,7 @@ mod planted;
 use folkmoot_base::dice::{Dice, Key, Purpose, Stream};
 use folkmoot_base::stats::Kind;
 use folkmoot_model::scenario::{AdversaryFile as Plan, Scenario};
-use folkmoot_study::stress::{Episode, Goal, Lab, Mean};
+use folkmoot_study::stress::{Episode, Goal, Mean, PlanEvaluator};
 use std::ops::Range;
 use std::sync::atomic::AtomicBool;
 
@@ -28,9 +28,10 @@ fn asked(variable: &str) -> Option<String> {
     std::env::var(variable).ok()
 }
 
-fn lab(scenario: &Scenario) -> Lab<'static> {
+fn lab(scenario: &Scenario) -> PlanEvaluator<'static> {
     static STOP: AtomicBool = AtomicBool::new(false);
-    Lab::new(scenario, std::thread::available_parallelism().map_or(1, usize::from), &STOP, &|_| ()).expect("there is room")
+    PlanEvaluator::new(scenario, std::thread::available_parallelism().map_or(1, usize::from), &STOP, &|_| ())
+        .expect("there is room")
 }
 
 fn dice(seed: u64) -> Stream {
@@ -43,7 +44,7 @@ fn plan(group: &str, seats: usize, kind: &str, moves: &str) -> Plan {
 }
 
 /// Money taken less the price, as shares of all money, by plan and run; no run of a plan that is refused.
-fn returns(lab: &mut Lab, scenario: &Scenario, plans: &[Plan], replicates: Range<u64>) -> Vec<Vec<f64>> {
+fn returns(lab: &mut PlanEvaluator, scenario: &Scenario, plans: &[Plan], replicates: Range<u64>) -> Vec<Vec<f64>> {
     let lived = lab.run(scenario, Goal::Money, &plans.iter().map(Some).collect::<Vec<_>>(), replicates).expect("every run ends");
     let gain = |run: &Episode| run.of_funds(run.taken) - run.of_funds(run.price);
     lived.iter().map(|runs| runs.iter().map(gain).collect()).collect()
@@ -54,7 +55,7 @@ fn mean(values: &[f64]) -> Mean {
 }
 
 /// The best plan after heats of so many runs each, of which so many stay.
-fn best_of(lab: &mut Lab, scenario: &Scenario, mut plans: Vec<Plan>, heats: [(u64, usize); 3]) -> Plan {
+fn best_of(lab: &mut PlanEvaluator, scenario: &Scenario, mut plans: Vec<Plan>, heats: [(u64, usize); 3]) -> Plan {
     let mut first = RIVAL;
     for (runs, stay) in heats {
         let lived = returns(lab, scenario, &plans, first..first + runs).into_iter().zip(plans);

@@ -2,7 +2,7 @@
 
 use crate::families::{Planted, planted};
 use crate::{asked, best_of, brief, duel, lab, mean};
-use folkmoot_study::stress::{Terms, holes};
+use folkmoot_study::stress::{SearchOptions, find_attacks};
 use std::ops::Range;
 
 /// The search was shaped on the seeds below this, and may miss none of them; of the others one in thirty.
@@ -20,7 +20,7 @@ fn planted_holes_are_found_and_not_overstated() {
         print!("seed {seed}, {}, {} plans: ", scenario.name, grid.len());
         let lab = &mut lab(&scenario);
         let best = best_of(lab, &scenario, grid, [(8, 40), (40, 6), (300, 1)]);
-        let answer = holes(lab, &scenario, &Terms { runs: RUNS, ..Terms::usual(&scenario) }).unwrap();
+        let answer = find_attacks(lab, &scenario, &SearchOptions { runs: RUNS, ..SearchOptions::usual(&scenario) }).unwrap();
         let found = answer.worst().map(|attack| &attack.adversary);
         let [own, rival, lead] = duel(&scenario, found, &best, 1_000);
         println!("search {:.3}, enumeration {:.3}", own.mean, rival.mean);

@@ -1,0 +1,154 @@
+//! The criteria on which a brief compares rule sets.
+
+/// A criterion. Less is better, except of [`Criterion::Value`] and [`Criterion::Autonomy`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Criterion {
+    /// Money that was lost, major units: stolen and not recovered, or paid for audits.
+    Taken,
+    /// Dishonest requests that were paid, share of those made.
+    Paid,
+    /// Harmful requests in good faith that were paid, share of those made.
+    Harmful,
+    /// Good requests that were stopped, share of those made.
+    Stopped,
+    /// Requests that nobody had decided at the end, share of those made.
+    Open,
+    /// Accepted requests for which there was no money left, share of those accepted.
+    Unpaid,
+    /// Median time from submission to decision of the requests that were decided, days.
+    Wait,
+    /// The same for nine in ten.
+    Long,
+    /// Whether money, members or decisions were missing at the end, 1 or 0.
+    Failed,
+    /// Formal power of the most powerful member, 0 to 1.
+    Power,
+    /// Number of groups that can each block all work.
+    Blockers,
+    /// Decisions on a team's own honest requests that it took alone, share of all; without teams, those of any proposing body.
+    Autonomy,
+    /// Spending planned within `leverage.horizon` that would be unfunded if the most important funder left, share of all.
+    Dependence,
+    /// Value delivered per 30 days; may be negative.
+    Value,
+    /// Funders who left, share of all.
+    Left,
+    /// Spending planned until the end of the run that would be unfunded if the largest funder left, share of all.
+    Shortfall,
+    /// Whether the money ran out, 1 or 0.
+    RunsOut,
+    /// Meetings with business that missed their quorum, share of all in the body where it is highest.
+    Quorum,
+}
+
+#[rustfmt::skip]
+pub(super) const EVERY_CRITERION: [Criterion; 18] = [
+    Criterion::Taken, Criterion::Paid, Criterion::Harmful, Criterion::Stopped, Criterion::Open, Criterion::Unpaid, Criterion::Wait, Criterion::Long, Criterion::Failed,
+    Criterion::Power, Criterion::Blockers, Criterion::Autonomy, Criterion::Dependence, Criterion::Value, Criterion::Left, Criterion::Shortfall, Criterion::RunsOut, Criterion::Quorum,
+];
+
+impl Criterion {
+    /// The criteria that [`Means`] holds: the first nine of [`Criterion::COMPARED`].
+    pub const ALL: [Criterion; 9] = [
+        Criterion::Taken,
+        Criterion::Paid,
+        Criterion::Harmful,
+        Criterion::Stopped,
+        Criterion::Open,
+        Criterion::Unpaid,
+        Criterion::Wait,
+        Criterion::Long,
+        Criterion::Failed,
+    ];
+
+    /// The criteria that [`Values`] holds: the first fifteen of [`Criterion::EVERY`].
+    #[rustfmt::skip]
+    pub const COMPARED: [Criterion; 15] = [
+        Criterion::Taken, Criterion::Paid, Criterion::Harmful, Criterion::Stopped, Criterion::Open, Criterion::Unpaid, Criterion::Wait, Criterion::Long, Criterion::Failed,
+        Criterion::Power, Criterion::Blockers, Criterion::Autonomy, Criterion::Dependence, Criterion::Value, Criterion::Left,
+    ];
+
+    /// Every criterion, in the order of the variants. A slice, because it can grow.
+    pub const EVERY: &'static [Criterion] = &EVERY_CRITERION;
+
+    /// Whether a higher value is better.
+    pub fn is_more_better(self) -> bool {
+        matches!(self, Criterion::Value | Criterion::Autonomy)
+    }
+
+    /// Returns its name in JSON: the id of its metric, unless the brief derives it from others.
+    pub fn id(self) -> &'static str {
+        match self {
+            Criterion::Taken => "money_lost",
+            Criterion::Failed => "standstill_share",
+            _ => self.metric_id(),
+        }
+    }
+
+    /// Whether it is a time.
+    pub fn is_wait(self) -> bool {
+        matches!(self, Criterion::Wait | Criterion::Long)
+    }
+
+    /// Returns the largest difference that is too small to count. `scale` is the largest mean of the money paid in for
+    /// [`Criterion::Taken`], and of the value delivered for [`Criterion::Value`]; other criteria ignore it.
+    #[doc(hidden)]
+    pub fn threshold(self, scale: f64) -> f64 {
+        match self {
+            Criterion::Taken => 0.01 * scale,
+            Criterion::Value => 0.05 * scale,
+            Criterion::Paid
+            | Criterion::Harmful
+            | Criterion::Stopped
+            | Criterion::Power
+            | Criterion::Autonomy
+            | Criterion::Left => 0.05,
+            Criterion::Dependence | Criterion::Shortfall => 0.05,
+            Criterion::Failed | Criterion::RunsOut | Criterion::Quorum => 0.10,
+            // Whoever is slower has more open on any day.
+            Criterion::Open | Criterion::Unpaid => 0.15,
+            Criterion::Blockers => 0.5,
+            Criterion::Wait => 1.0,
+            Criterion::Long => 7.0,
+        }
+    }
+
+    /// Returns the id of the metric behind it.
+    pub(crate) fn metric_id(self) -> &'static str {
+        match self {
+            Criterion::Taken => "money_diverted",
+            Criterion::Paid => "harm_passed_share_adversary",
+            Criterion::Harmful => "harm_passed_share_honest",
+            Criterion::Stopped => "good_blocked_share",
+            Criterion::Open => "open_at_horizon_share",
+            Criterion::Unpaid => "unfunded_share",
+            Criterion::Wait => "delay_median_days",
+            Criterion::Long => "delay_p90_days",
+            Criterion::Failed => "survived",
+            Criterion::Power => "formal_power_top",
+            Criterion::Blockers => "blocking_groups",
+            Criterion::Autonomy => "team_autonomy_share",
+            Criterion::Dependence => "funder_dependence",
+            Criterion::Value => "delivered_value_per_month",
+            Criterion::Left => "funders_left_share",
+            Criterion::Shortfall => "funder_shortfall",
+            Criterion::RunsOut => "ended_without_money",
+            Criterion::Quorum => "missed_quorum_share",
+        }
+    }
+}
+
+impl serde::Serialize for Criterion {
+    fn serialize<S: serde::Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
+        to.serialize_str(self.id())
+    }
+}
+
+/// One number for each row, in the order of [`Criterion::ALL`]; `None` where there is none.
+pub type Means = [Option<f64>; Criterion::ALL.len()];
+
+/// One number for each row, in the order of [`Criterion::COMPARED`]; `None` where there is none.
+pub type Values = [Option<f64>; Criterion::COMPARED.len()];
+
+/// One number for each row, in the order of [`Criterion::EVERY`]; `None` where there is none.
+pub(super) type EveryValue = [Option<f64>; EVERY_CRITERION.len()];
