@@ -12,7 +12,8 @@
 //!   lines  ribbon  small_multiples  interval_rows  trend  phases      kinds of panel
 //!   power_bars  stage_flow
 //!   chart  point_labels                                               charts of plotters
-//!   over_time  axis  labels  dashes  canvas  frame  style  png        how they are drawn
+//!   over_time  axis  labels  dashes  canvas  frame  style             how they are drawn
+//!   outlines  png                                                     how they become PNG
 //! ```
 
 mod axis;
@@ -32,6 +33,7 @@ mod lines;
 mod money;
 mod multi_scenario_page;
 mod number;
+mod outlines;
 mod over_time;
 mod panel;
 mod people;

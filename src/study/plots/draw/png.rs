@@ -2,13 +2,11 @@
 //!
 //! The image is rendered and written in bands, because a whole bitmap takes more memory than a run.
 
-use super::canvas::FONTS;
+use super::outlines::outline_text;
 use crate::error::Error;
 use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg::{Options, Tree};
-use std::collections::BTreeSet;
 use std::io::Write;
-use std::sync::Mutex;
 
 /// Dots per unit: 270 an inch on paper.
 const PIXELS_PER_POINT: f32 = 3.0;
@@ -16,44 +14,14 @@ const PIXELS_PER_POINT: f32 = 3.0;
 /// Rows of dots that are drawn at a time.
 const STRIP_HEIGHT: u32 = 256;
 
-/// From here on letters are Chinese, Japanese, Korean: thousands, of which our fonts have none.
-const FIRST_CJK_CHAR: char = '\u{2e80}';
-
 /// Draws an SVG of ours as PNG. No font of the machine takes part: a letter that ours lack is a question mark, not a gap. In the SVG it
 /// is itself.
 ///
 /// # Errors
 /// When the SVG cannot be read or the picture is too large.
 pub fn from_svg(svg: &str) -> Result<Vec<u8>, Error> {
-    let (mut tree, mut lacking) = parse_svg(svg)?;
-    let mut svg = svg.to_owned();
-    // A line of text tells only the first letter that it lacks.
-    while let Some(last) = lacking.last() {
-        let lacks = |letter: char| lacking.contains(&letter) || (letter >= FIRST_CJK_CHAR && *last >= FIRST_CJK_CHAR);
-        let replaced = svg.replace(lacks, "?");
-        if replaced == svg {
-            break;
-        }
-        svg = replaced;
-        (tree, lacking) = parse_svg(&svg)?;
-    }
+    let tree = Tree::from_str(&outline_text(svg), &Options::default()).map_err(|error| Error::Picture(error.to_string()))?;
     encode_png(&tree).map_err(|error| Error::Picture(error.to_string()))
-}
-
-/// The shapes of an SVG, and the letters that our fonts lack.
-fn parse_svg(svg: &str) -> Result<(Tree, BTreeSet<char>), Error> {
-    let lacking = Mutex::new(BTreeSet::new());
-    let mut options = Options { font_family: "Open Sans".to_owned(), ..Options::default() };
-    let fonts = options.fontdb_mut();
-    FONTS.iter().for_each(|font| fonts.load_font_data(font.to_vec()));
-    fonts.set_sans_serif_family("Open Sans");
-    options.font_resolver.select_fallback = Box::new(|letter, _, _| {
-        lacking.lock().expect("nobody panics in here").insert(letter);
-        None
-    });
-    let tree = Tree::from_str(svg, &options).map_err(|error| Error::Picture(error.to_string()))?;
-    drop(options);
-    Ok((tree, lacking.into_inner().expect("nobody panics in here")))
 }
 
 /// Written fast: most of a picture is one colour, and what a smaller file would save is waited for after every run.
