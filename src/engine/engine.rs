@@ -111,7 +111,7 @@ impl<'s> Simulation<'s> {
     #[inline(always)]
     fn run_if(&mut self, is_needed: bool, step: impl FnOnce(&mut Self)) {
         let effects = |sim: &Self| {
-            (sim.events().len(), sim.world.finished_reads().len(), sim.world.treasury().free(), sim.world.seats().version())
+            (sim.events().len(), sim.world.due_to_act().0.len(), sim.world.treasury().free(), sim.world.seats().version())
         };
         if is_needed {
             step(self);
@@ -132,18 +132,9 @@ impl<'s> Simulation<'s> {
             sim.hold_elections();
             sim.world.bring_confirmation_motions();
         });
-        self.run_if(features.recurring_money || self.world.may_receive_pledges(), |sim| {
-            sim.world.pay_in_due_tranches();
-            sim.world.receive_due_income();
-            sim.world.collect_dues();
-            sim.world.refill_budgets();
-            sim.world.top_up_wallets();
-        });
-        self.world.update_funder_influence();
-        self.world.decay_reputation();
-        self.world.step_protest();
-        self.world.advance_random_walks();
-        self.run_accountability_phase();
+        self.run_if(features.recurring_money || self.world.may_receive_pledges(), |sim| sim.world.receive_and_allot_money());
+        self.world.let_time_pass();
+        self.world.run_accountability_phase();
         self.world.admit_waiting();
         self.world.run_adversary_turn();
         self.world.update_deadlocks();
@@ -158,16 +149,6 @@ impl<'s> Simulation<'s> {
                 self.consider_submitting(idea);
             }
         }
-    }
-
-    /// Thefts are looked for and discovered, and cases opened, before any instalment is paid.
-    fn run_accountability_phase(&mut self) {
-        self.world.hold_due_audit();
-        self.world.check_due_instalments();
-        self.world.discover_due_thefts();
-        self.world.update_cases();
-        self.world.bring_removal_motions();
-        self.world.release_due_instalments();
     }
 
     /// Elections whose day it is, one body after the other.
@@ -211,10 +192,9 @@ impl<'s> Simulation<'s> {
 
     fn consider_submitting(&mut self, idea: Idea) {
         let view = View::new(&self.world);
-        let idea = agents::shade(view, idea);
+        let idea = agents::adapt_proposal(view, idea);
         let source = &self.world.rules().sources[idea.source.idx()];
-        let may = self.world.accepts_submissions() && self.world.has_token_backing(source.kind, false);
-        if may && (!source.selective || agents::wants_to_submit(view, &idea)) {
+        if self.world.may_submit(source.kind) && (!source.selective || agents::wants_to_submit(view, &idea)) {
             self.world.submit_proposal(&idea, Money(0), false);
         } else {
             self.world.withhold_idea(&idea);
@@ -223,14 +203,11 @@ impl<'s> Simulation<'s> {
 
     fn run_decision_phase(&mut self) {
         let features = self.world.features();
-        self.world.read_from_desks();
-        self.run_if(features.independent_readers, |sim| sim.world.read_independently());
-        self.run_if(features.given_turnout, |sim| sim.world.process_due_turnout());
-        self.world.prompt_ballot_review();
+        self.world.read_for_a_day();
         self.run_if(features.special_meetings, Self::call_special_meetings);
         self.run_if(self.world.may_hold_meeting(), |sim| sim.world.hold_meetings());
         self.world.start_due_hearings();
-        let (view, reads, hearings) = (View::new(&self.world), self.world.finished_reads(), self.world.hearings());
+        let (view, (reads, hearings)) = (View::new(&self.world), self.world.due_to_act());
         self.intents.clear();
         if !reads.is_empty() || !hearings.is_empty() {
             agents::decide(view, reads, hearings, &mut self.intents);

@@ -13,6 +13,7 @@ mod loading;
 mod reuse;
 
 pub mod agents;
+pub mod behaviour;
 pub mod control;
 pub mod drafting;
 pub mod engine;

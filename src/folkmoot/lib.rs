@@ -33,7 +33,8 @@
 //! | [`rules`] | decision rules: pure functions and state machines |
 //! | [`power`] | power before anyone acts: indices, concentration, the price of control |
 //! | [`world`] | the state of a run, in columns |
-//! | [`agents`] | behaviour: reads a view, writes intents |
+//! | [`behaviour`] | what members believe and feel: the equations of the model, as pure functions |
+//! | [`agents`] | what members choose: reads a view, writes intents |
 //! | [`attack`] | the adversary's moves |
 //! | [`engine`] | the day in six phases |
 //! | [`event`] | everything that can happen |
@@ -75,7 +76,7 @@
 //! Each of these has a guard in `tests/it` or in `.clippy.toml` that fails when it is broken.
 
 pub use folkmoot_base::{dice, math, power, stats, text, units};
-pub use folkmoot_model::{agents, attack, control, drafting, engine, odd};
+pub use folkmoot_model::{agents, attack, behaviour, control, drafting, engine, odd};
 pub use folkmoot_records as records;
 pub use folkmoot_study::{error, folder, plan, runs, stress};
 

@@ -55,7 +55,7 @@ fn money_and_votes_are_counted_in_integers() {
     for place in ["src/base/rules", "src/parser/attack"] {
         forbid(place, &["f64", "f32"]);
     }
-    let treasury = code(Path::new("src/engine/world/money/treasury.rs"));
+    let treasury = code(Path::new("src/engine/world/finance/treasury.rs"));
     assert!(treasury.len() > 100 && !treasury.iter().any(|line| line.contains("f64")));
     let units = code(Path::new("src/base/units.rs")).join(" ");
     assert!(units.contains("pub struct Money(pub u64)") && units.contains("pub struct Weight(pub u64)"));
@@ -69,6 +69,43 @@ fn agents_see_a_view_and_no_rule() {
     );
 }
 
+/// An equation takes numbers and returns numbers.
+#[test]
+fn behaviour_has_no_state_and_draws_no_random_number() {
+    let of_the_world = ["World", "View", "crate::world", "crate::scenario", "crate::agents", "&mut", "static", "Cell<"];
+    forbid("src/engine/behaviour", &of_the_world);
+    forbid("src/engine/behaviour", &["dice", "Dice", "random", "Random", "rng", "Stream"]);
+}
+
+/// A new method belongs to the part that owns its data, unless it changes several parts.
+#[test]
+fn the_world_has_under_200_methods() {
+    let mut n_methods = 0;
+    for path in sources("src/engine") {
+        let mut is_in_world = false;
+        for line in fs::read_to_string(&path).expect("sources are text").lines() {
+            if line.starts_with("impl") || line == "}" {
+                is_in_world = line.contains(" World<");
+            }
+            let is_item = line.strip_prefix("    ").is_some_and(|rest| rest.starts_with(char::is_alphabetic));
+            n_methods += usize::from(is_in_world && is_item && line.contains("fn "));
+        }
+    }
+    assert!((100..200).contains(&n_methods), "`World` has {n_methods} methods");
+}
+
+/// The signatures keep one part from writing another. Only a procedure could, or a function that is handed the whole world.
+#[test]
+fn only_its_own_folder_writes_a_part_of_the_world() {
+    forbid("src/engine/world", &["&mut World"]);
+    for path in sources("src/engine/world/procedures") {
+        for line in code(&path).iter().filter(|line| line.starts_with("self.") || line.starts_with("(self.")) {
+            let is_assignment = [" = ", " += ", " -= ", " *= ", " |= ", " &= ", " ^= "].iter().any(|sign| line.contains(sign));
+            assert!(!is_assignment || line.contains("_ = "), "{}: `{line}` belongs in a method of the part", path.display());
+        }
+    }
+}
+
 #[test]
 fn only_the_engine_and_the_world_change_the_world() {
     for folder in ["src/engine/agents", "src/engine/metrics", "src/engine/scenario", "src/model/story"] {
@@ -78,7 +115,7 @@ fn only_the_engine_and_the_world_change_the_world() {
 
 #[test]
 fn a_run_depends_on_no_clock_thread_or_environment() {
-    for folder in ["src/base/rules", "src/engine/agents", "src/engine/world", "src/engine/metrics"] {
+    for folder in ["src/base/rules", "src/engine/agents", "src/engine/behaviour", "src/engine/world", "src/engine/metrics"] {
         forbid(
             folder,
             &["std::time", "std::thread", "std::env", "rayon", "HashMap", "HashSet", ".powf(", ".powi(", ".exp()", ".ln()"],

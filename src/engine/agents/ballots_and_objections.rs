@@ -2,13 +2,13 @@
 
 use super::Opinion;
 use crate::event::Ballot;
-use crate::world::{Crowd, Intent, Matter, Sight, Slot, View};
+use crate::world::{GroupView, Intent, Perception, ProposalView, Slot, View};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::units::PartyId;
 
 /// The party's act; `None` where it lets the proposal pass in silence.
 #[inline(always)]
-pub fn act(view: View, party: PartyId, matter: &Matter, crowd: &Crowd) -> Option<Intent> {
+pub fn act(view: View, party: PartyId, matter: &ProposalView, crowd: &GroupView) -> Option<Intent> {
     if view.is_behind(party, matter) {
         return matches!(matter.asks, Asks::Ballot | Asks::Consent).then(|| Intent::Vote(party, matter.slot, Ballot::Yes, None));
     }
@@ -54,7 +54,7 @@ pub fn keep_prospective_supporters(view: View, slot: Slot, candidates: &mut Vec<
     }
 }
 
-fn supports(view: View, party: PartyId, matter: &Matter, sight: impl Fn(&Crowd) -> Sight) -> bool {
+fn supports(view: View, party: PartyId, matter: &ProposalView, sight: impl Fn(&GroupView) -> Perception) -> bool {
     let crowd = view.crowd(view.group(party), matter.source);
     let ballot = || ballot_for_opinion(Opinion::of(&crowd, &sight(&crowd)).total(), crowd.tolerance);
     view.is_behind(party, matter) || !view.is_against(party, matter) && ballot() == Ballot::Yes

@@ -20,7 +20,9 @@ pub use electing::{elect, want_recall};
 pub use joint_ballot::choose;
 pub use leaving::decide as decide_to_leave;
 pub use opinion::Opinion;
-pub use proposer::{shade, wants_to_submit};
+#[expect(deprecated, reason = "released programs use the old name")]
+pub use proposer::shade;
+pub use proposer::{adapt_proposal, wants_to_submit};
 pub use protesting::decide as decide_to_protest;
 pub use whistleblowing::speak_up;
 

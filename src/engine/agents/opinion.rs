@@ -2,7 +2,7 @@
 //!
 #![doc = include_str!("../description/judgement.md")]
 
-use crate::world::{Crowd, Sight};
+use crate::world::{GroupView, Perception};
 use folkmoot_base::rules::optimistic::Ground;
 
 /// An estimated loss below this looks like self-dealing; a smaller one like a budget that is too large. Units of merit.
@@ -36,7 +36,7 @@ pub struct Opinion {
 impl Opinion {
     /// The opinion of a party of this crowd.
     #[inline]
-    pub fn of(crowd: &Crowd, sight: &Sight) -> Opinion {
+    pub fn of(crowd: &GroupView, sight: &Perception) -> Opinion {
         let evidence = &sight.evidence;
         Opinion {
             course: crowd.stake * sight.course_gain,
@@ -90,8 +90,8 @@ mod tests {
     use crate::world::Evidence;
 
     fn opinion(evidence: Evidence) -> Opinion {
-        let crowd = Crowd { tolerance: 0.0, stake: 1.0, rho: 0.5, own_benefit: 0.25, leads: false, trust: 0.8 };
-        Opinion::of(&crowd, &Sight { course_gain: -0.1, risk: 0.4, trust: 0.8, evidence, strain: 0.0, say_gain: 0.0 })
+        let crowd = GroupView { tolerance: 0.0, stake: 1.0, rho: 0.5, own_benefit: 0.25, leads: false, trust: 0.8 };
+        Opinion::of(&crowd, &Perception { course_gain: -0.1, risk: 0.4, trust: 0.8, evidence, strain: 0.0, say_gain: 0.0 })
     }
 
     #[test]

@@ -17,8 +17,15 @@ pub fn wants_to_submit(view: View, idea: &Idea) -> bool {
 ///
 /// One dimension, one veto player and a course that starts on the far side of it: the first proposal that is let through lies
 /// where the veto player is just indifferent, as in the agenda-setter model (Romer and Rosenthal 1978).
-pub fn shade(view: View, idea: Idea) -> Idea {
+pub fn adapt_proposal(view: View, idea: Idea) -> Idea {
     let Some((stopped, accepted)) = view.acceptance_met(idea.source) else { return idea };
     let steps = f64::from(stopped.saturating_sub(accepted / 2));
     idea.shaded(math::pow(CONCESSION_FACTOR, steps))
+}
+
+/// The former name of [`adapt_proposal`].
+#[deprecated(note = "renamed to `adapt_proposal`")]
+#[doc(hidden)]
+pub fn shade(view: View, idea: Idea) -> Idea {
+    adapt_proposal(view, idea)
 }

@@ -1,7 +1,7 @@
 //! Whether a member who notices a theft discloses it to the others.
 
 use super::opinion::is_blatant;
-use crate::world::{Intent, Matter, View};
+use crate::world::{Intent, ProposalView, View};
 use folkmoot_base::units::PartyId;
 
 /// Whoever was absent, outvoted, or only sees it now may tell others of what bodies have let pass today. One is enough.
@@ -14,6 +14,6 @@ pub fn speak_up(view: View, intents: &mut Vec<Intent>) {
 }
 
 /// Whether a party that has read a proposal sees a theft in it, and tells others.
-pub fn tells(view: View, party: PartyId, matter: &Matter) -> bool {
+pub fn tells(view: View, party: PartyId, matter: &ProposalView) -> bool {
     is_blatant(view.evidence(party, matter).loss) && !view.is_behind(party, matter) && view.speaks_up(party, matter)
 }

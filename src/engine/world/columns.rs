@@ -1,4 +1,4 @@
-//! A table as a struct of columns: written inside `world`, read as slices everywhere.
+//! A table as a struct of columns: written in the folder that declares it, read as slices everywhere.
 
 /// Declares a table. Each column gets a reader of the same name that returns a slice.
 macro_rules! columns {
@@ -6,7 +6,7 @@ macro_rules! columns {
         $(#[$doc])*
         #[derive(Clone, Debug, Default)]
         pub struct $table {
-            $(pub(in crate::world) $column: Vec<$of>,)*
+            $(pub(super) $column: Vec<$of>,)*
         }
 
         impl $table {

@@ -1,92 +1,90 @@
 //! What electors see of an election.
 
-use super::{View, World};
+use crate::world::View;
+use crate::world::bodies::elections::election_lots;
 use folkmoot_base::dice::Purpose;
-use folkmoot_base::rules::Weighting;
-use folkmoot_base::rules::election::{Ballot, Election};
-use folkmoot_base::rules::weight::{Basis, Totals};
+use folkmoot_base::rules::election::Ballot;
+use folkmoot_base::rules::weight::Basis;
 use folkmoot_base::units::{BodyId, Money, PartyId, Weight};
-
-impl<'s> World<'s> {
-    /// Returns what each vote of an elector weighs in a regular election.
-    pub(crate) fn elector_weights<'w>(&'w self, election: &Election) -> impl Fn(PartyId) -> u64 + use<'w, 's> {
-        self.weigh_electors(election.weight, self.seats.members(election.by).filter(|party| self.parties.active[party.idx()]))
-    }
-
-    fn weigh_electors(&self, basis: Option<Basis>, electors: impl Iterator<Item = PartyId>) -> impl Fn(PartyId) -> u64 {
-        let holdings = move |party: PartyId| self.parties.holdings(party.idx(), self.scenario.per_hundredth);
-        let mut totals = Totals::default();
-        electors.filter(|_| basis.is_some()).for_each(|party| totals.add(&holdings(party)));
-        let weighting = basis.map(Weighting::by);
-        move |party| weighting.map_or(1, |weighting| weighting.uncapped(&holdings(party), &totals).0)
-    }
-}
 
 impl<'w> View<'w> {
     /// Number of chairs of an elected body, held or not.
     pub fn n_chairs(&self, body: BodyId) -> usize {
-        self.world.seats.n_seats(body) as usize
+        self.world.bodies.seats.n_seats(body) as usize
     }
 
     /// Votes that each elector of a body has in today's election.
     pub fn votes_each(&self, body: BodyId) -> u32 {
-        self.world.scenario.bodies[body.idx()]
+        self.world.run.in_force.bodies[body.idx()]
             .elected
             .as_ref()
-            .map_or(0, |elected| elected.votes_each().min(self.world.n_open_offices(body)))
+            .map_or(0, |elected| elected.votes_each().min(self.world.bodies.n_open_offices(&self.world.run, body)))
     }
 
     /// Those who elect a body.
     pub fn electors(&self, body: BodyId) -> impl Iterator<Item = PartyId> + 'w {
-        let by = self.world.scenario.bodies[body.idx()].elected.as_ref().map_or(body, |elected| elected.by);
-        self.members(self.world.co_opting_body(body).unwrap_or(by))
+        let by = self.world.run.in_force.bodies[body.idx()].elected.as_ref().map_or(body, |elected| elected.by);
+        self.members(self.world.bodies.co_opting_body(&self.world.run, &self.world.members, body).unwrap_or(by))
     }
 
     /// Seats of a body that are filled today.
     pub(crate) fn n_open_seats(&self, body: BodyId) -> u32 {
-        self.world.n_open_offices(body)
+        self.world.bodies.n_open_offices(&self.world.run, body)
     }
 
     /// Those of the electors who take part in the election under way.
     pub(crate) fn election_voters(&self) -> &'w [PartyId] {
-        &self.world.elected_seats.voters
+        self.world.bodies.elected_seats.voters()
     }
 
     /// How the electors of a body vote.
     pub(crate) fn election_ballot(&self, body: BodyId) -> Ballot {
-        self.world.scenario.bodies[body.idx()].elected.map(|elected| elected.ballot).unwrap_or_default()
+        self.world.run.in_force.bodies[body.idx()].elected.map(|elected| elected.ballot).unwrap_or_default()
     }
 
     /// Whether the cap on the seats of one group leaves room for a candidate beside these winners.
     pub(crate) fn has_room(&self, body: BodyId, candidate: PartyId, winners: impl Iterator<Item = PartyId>) -> bool {
-        let (group, n_places) = (&self.world.parties.group, self.world.n_places_for(candidate, body));
+        let (group, n_places) = (
+            self.world.members.table.group(),
+            self.world.bodies.n_places_for(&self.world.run, &self.world.members, candidate, body),
+        );
         n_places == usize::MAX || winners.filter(|winner| group[winner.idx()] == group[candidate.idx()]).count() < n_places
     }
 
     /// Those who hold the elected seats of a body.
     pub(crate) fn office_holders(&self, body: BodyId) -> impl Iterator<Item = PartyId> + 'w {
-        self.world.elected_seats.holders(body)
+        self.world.bodies.elected_seats.holders(body)
     }
 
     /// Those who may recall a body.
     pub(crate) fn recalling_members(&self, body: BodyId) -> impl Iterator<Item = PartyId> + 'w {
-        self.members(self.world.scenario.bodies[body.idx()].elected.map_or(body, |elected| elected.by))
+        self.members(self.world.run.in_force.bodies[body.idx()].elected.map_or(body, |elected| elected.by))
     }
 
     /// An elector's satisfaction with what those in office have let pass, and the level below which it leaves.
     pub(crate) fn approval_and_exit_threshold(&self, body: BodyId, elector: PartyId) -> (f64, f64) {
-        (self.world.approval_of(body, elector), self.world.parties.exit_threshold[elector.idx()])
+        (
+            self.world.bodies.approval_of(&self.world.members, body, elector),
+            self.world.members.table.exit_threshold()[elector.idx()],
+        )
     }
 
     /// The distrust that an elector puts up with in those whom it has elected, strictly between 0 and 1 and fixed for a run.
     pub(crate) fn tolerated_distrust(&self, body: BodyId, elector: PartyId) -> f64 {
-        self.world.uniform_draw(elector, Purpose::Election, self.world.scenario.bodies[body.idx()].key)
+        self.world.members.uniform_draw(
+            &self.world.run,
+            elector,
+            Purpose::Election,
+            self.world.run.in_force.bodies[body.idx()].key,
+        )
     }
 
     /// The support that a nomination needs today, in the units of [`View::elector_weights`]; `None` if it needs none.
     pub(crate) fn nomination_weight(&self, body: BodyId) -> Option<u64> {
-        let scenario = self.world.scenario;
-        let elected = scenario.bodies[body.idx()].elected.filter(|_| self.world.co_opting_body(body).is_none())?;
+        let scenario = self.world.run.in_force;
+        let elected = scenario.bodies[body.idx()]
+            .elected
+            .filter(|_| self.world.bodies.co_opting_body(&self.world.run, &self.world.members, body).is_none())?;
         let per_vote = match elected.weight {
             None => 1.0,
             Some(Basis::Tokens) => scenario.per_token,
@@ -99,46 +97,50 @@ impl<'w> View<'w> {
     /// Those who stand for a seat in a body, each with its chair.
     pub fn candidates(&self, body: BodyId) -> impl Iterator<Item = (usize, PartyId)> + 'w {
         let world = self.world;
-        let is_elected = world.scenario.bodies[body.idx()].elected.is_some();
-        let stands = move |(_, party): &(usize, PartyId)| is_elected && world.may_be_candidate(*party, body);
-        world.seats.numbered_chairs(body).map(|(seat, party)| (seat as usize, party)).filter(stands)
+        let is_elected = world.run.in_force.bodies[body.idx()].elected.is_some();
+        let stands = move |(_, party): &(usize, PartyId)| {
+            is_elected && world.bodies.may_be_candidate(&world.run, &world.members, *party, body)
+        };
+        world.bodies.seats.numbered_chairs(body).map(|(seat, party)| (seat as usize, party)).filter(stands)
     }
 
     /// What each vote of an elector of a body weighs.
     pub(crate) fn elector_weights(&self, body: BodyId) -> impl Fn(PartyId) -> u64 + 'w {
         let world = self.world;
-        let basis = world.scenario.bodies[body.idx()].elected.and_then(|elected| elected.weight);
-        world.weigh_electors(basis.filter(|_| world.co_opting_body(body).is_none()), self.electors(body))
+        let basis = world.run.in_force.bodies[body.idx()].elected.and_then(|elected| elected.weight);
+        world.members.weigh_electors(
+            &world.run,
+            basis.filter(|_| world.bodies.co_opting_body(&world.run, &world.members, body).is_none()),
+            self.electors(body),
+        )
     }
 
     /// How much electors distrust a candidate, 0 to 1. A discovered theft is not forgotten.
     pub(crate) fn distrust_of(&self, candidate: PartyId) -> f64 {
-        let world = self.world;
-        let reaction = world.scenario.organisation.vigilance.reaction.0.min(1.0);
-        world.parties.distrust[candidate.idx()].max(if world.adversary.is_exposed(candidate) { reaction } else { 0.0 })
+        self.world.attack.distrust_of(&self.world.run, &self.world.members, candidate)
     }
 
     /// Whether an elector is an insider who has an insider among those in office, exposed or not.
     pub(crate) fn has_insider_in_office(&self, elector: PartyId, body: BodyId) -> bool {
-        let bought = &self.world.parties.bought;
+        let bought = self.world.members.table.bought();
         bought[elector.idx()] && self.office_holders(body).any(|holder| bought[holder.idx()])
     }
 
     /// Whether an elector and a candidate are both insiders, and the candidate has not been exposed.
     pub(crate) fn is_accomplice(&self, elector: PartyId, candidate: PartyId) -> bool {
-        let bought = &self.world.parties.bought;
-        bought[elector.idx()] && bought[candidate.idx()] && !self.world.adversary.is_exposed(candidate)
+        let bought = self.world.members.table.bought();
+        bought[elector.idx()] && bought[candidate.idx()] && !self.world.attack.is_exposed(candidate)
     }
 
     /// The lot of each candidate; a tie in the count goes to the smaller.
     pub(crate) fn candidate_lots(&self, body: BodyId) -> impl Fn(PartyId) -> u64 + 'w {
-        let lot = self.world.election_lots(body);
+        let lot = election_lots(&self.world.run, body);
         move |candidate| lot(candidate).0
     }
 
     /// The lot by which an elector chooses among candidates whom it likes equally. Insiders share theirs.
     pub(crate) fn tie_breaker(&self, body: BodyId) -> impl Fn(PartyId, PartyId) -> u64 + 'w {
-        let (view, lot) = (*self, self.world.election_lots(body));
+        let (view, lot) = (*self, election_lots(&self.world.run, body));
         move |elector, candidate| lot(candidate).nth(if view.is_accomplice(elector, candidate) { 0 } else { lot(elector).0 }).0
     }
 }

@@ -1,7 +1,7 @@
 //! Invariants checked as a run proceeds, in release builds too.
 
-use super::World;
-use crate::world::work::cells::{MOTIVATION_RANGE, Team};
+use crate::behaviour::motivation::MOTIVATION_RANGE;
+use crate::world::{CellState, World};
 use folkmoot_base::rules::Side;
 use folkmoot_base::units::{Point, moved};
 
@@ -31,10 +31,10 @@ pub enum Breach {
 impl World<'_> {
     /// Checks conservation alone.
     pub(crate) fn check_money(&self) -> Result<(), Breach> {
-        if !self.treasury.is_money_conserved() {
+        if !self.finance.treasury.is_money_conserved() {
             return Err(Breach::Treasury);
         }
-        if self.stakes.is_money_conserved(&self.parties.purse) { Ok(()) } else { Err(Breach::Stakes) }
+        if self.finance.stakes.is_money_conserved(self.members.table.purse()) { Ok(()) } else { Err(Breach::Stakes) }
     }
 
     /// Checks conservation and bounds.
@@ -46,16 +46,20 @@ impl World<'_> {
         // Zero times a number is zero, unless that is infinite or not a number: so one test serves for all.
         let add_zeroed = |sums: Point, point: &Point| moved(&sums, &point.map(|axis| 0.0 * axis));
         let start = add_zeroed(add_zeroed(Point::default(), self.course()), self.purpose());
-        let zeros = self.teams.iter().fold(start, |sums, team| add_zeroed(sums, &team.position));
-        if self.sentiment.trust().iter().fold(zeros.iter().sum::<f64>(), |sum, trust| sum + 0.0 * trust).is_nan() {
+        let zeros = self.work.cells.iter().fold(start, |sums, team| add_zeroed(sums, &team.position));
+        if self.attitudes.sentiment.trust().iter().fold(zeros.iter().sum::<f64>(), |sum, trust| sum + 0.0 * trust).is_nan() {
             return Err(Breach::NotFinite);
         }
-        let motivated = |team: &Team| !team.is_open || (MOTIVATION_RANGE.0..=MOTIVATION_RANGE.1).contains(&team.motivation);
-        if !self.teams.iter().all(motivated) {
+        let motivated = |team: &CellState| !team.is_open || (MOTIVATION_RANGE.0..=MOTIVATION_RANGE.1).contains(&team.motivation);
+        if !self.work.cells.iter().all(motivated) {
             return Err(Breach::Motivation);
         }
-        for slot in self.open_proposals.open() {
-            let state = &self.states[slot.idx()];
+        for slot in self.decisions.open_proposals.open() {
+            let state = &self.decisions.states[slot.idx()];
+            debug_assert!(
+                std::ptr::eq(self.decisions.routes[slot.idx()], self.decisions.route_of(&self.run, state.proposal)),
+                "the slot has its proposal's route"
+            );
             // Vetoes are among the ballots against.
             let objections = if state.stage_state.takes_vetoes { Side::default() } else { state.stage_state.objections };
             let acted = state.stage_state.count.cast() + objections + state.stage_state.pending;
@@ -63,11 +67,11 @@ impl World<'_> {
             if state.stage_state.live && (acted.seats > entitled.seats || acted.weight > entitled.weight) {
                 return Err(Breach::Electorate);
             }
-            if self.proposals.outcome[state.proposal.idx()].is_some() {
+            if self.decisions.proposals.outcome()[state.proposal.idx()].is_some() {
                 return Err(Breach::Lost);
             }
         }
-        let undecided = self.proposals.count() - self.open_proposals.n_decided();
-        if undecided != self.open_proposals.open().len() { Err(Breach::Lost) } else { Ok(()) }
+        let undecided = self.decisions.proposals.count() - self.decisions.open_proposals.n_decided();
+        if undecided != self.decisions.open_proposals.open().len() { Err(Breach::Lost) } else { Ok(()) }
     }
 }

@@ -1,14 +1,13 @@
 //! An agent's [`View`] of the world. It hides the truth, the names of rules and others' plans.
 
-use super::{Hearing, Judging, Parties, World};
+use crate::behaviour;
+use crate::behaviour::judgement::{Evidence, noisy_evidence};
 use crate::scenario::Group;
 use crate::world::attention::readers::Flags;
-use crate::world::attention::vigilance::typical_theft_loss;
 use crate::world::decisions::motions::Stance;
-use crate::world::decisions::submission::Idea;
-use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
+use crate::world::decisions::proposal_state::ProposalState;
+use crate::world::{Decisions, Hearing, Idea, Run, Slot, World};
 use folkmoot_base::dice::Purpose;
-use folkmoot_base::math;
 use folkmoot_base::math::simd::{MAX_FLAGS, Positions, vectorised};
 use folkmoot_base::rules::optimistic::Ground;
 use folkmoot_base::rules::{Asks, Exit};
@@ -20,22 +19,9 @@ pub struct View<'w> {
     pub(super) world: &'w World<'w>,
 }
 
-/// What reading a proposal tells a party about its worth. All in units of merit.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Evidence {
-    /// Weight of what was read against what was expected, 0 to 1.
-    pub grasp: f64,
-    /// Merit as it appears, already weighted by `grasp`.
-    pub merit: f64,
-    /// Loss as it appears, already weighted by `grasp`; negative when money seems to go astray.
-    pub loss: f64,
-    /// What unfamiliarity costs the proposal.
-    pub unease: f64,
-}
-
 /// An open proposal, as far as it is the same for all who look at it. What it is worth stays hidden: see [`View::sight`].
 #[derive(Clone, Copy)]
-pub struct Matter<'w> {
+pub struct ProposalView<'w> {
     /// Where it stands.
     pub slot: Slot,
     /// What members are asked about it.
@@ -63,7 +49,7 @@ pub struct Matter<'w> {
     is_motion: bool,
 }
 
-impl Matter<'_> {
+impl ProposalView<'_> {
     /// Whether it is a motion, which is judged as a whole and not ground by ground.
     pub(crate) fn is_motion(&self) -> bool {
         self.is_motion
@@ -72,7 +58,7 @@ impl Matter<'_> {
 
 /// What the members of a group share when they look at a proposal.
 #[derive(Clone, Copy, Debug)]
-pub struct Crowd {
+pub struct GroupView {
     /// How far from zero a judgement must be before they take a side, units of merit.
     pub tolerance: f64,
     /// Care for the course, merit per unit of squared distance.
@@ -89,7 +75,7 @@ pub struct Crowd {
 
 /// A proposal in front of a reader.
 #[derive(Clone, Copy, Debug)]
-pub struct Sight {
+pub struct Perception {
     /// By how much it brings the course nearer to the party's ideal: difference of squared distances.
     pub course_gain: f64,
     /// Its risk.
@@ -112,92 +98,104 @@ impl<'w> View<'w> {
 
     /// An open proposal, for those who look at it.
     #[inline(always)]
-    pub fn matter(&self, slot: Slot) -> Matter<'w> {
-        let World { states, proposals, position, .. } = self.world;
+    pub fn matter(&self, slot: Slot) -> ProposalView<'w> {
+        let Decisions { states, proposals, .. } = &self.world.decisions;
+        let position = &self.world.work.position;
         let proposal_state = &states[slot.idx()];
         let (at, motion) = (proposal_state.proposal.idx(), proposal_state.motion.as_ref());
         // Interest brings more readers, not more careful ones.
-        let need = proposals.need[at] * proposals.interest[at];
-        Matter {
+        let need = proposals.need()[at] * proposals.interest()[at];
+        ProposalView {
             slot,
-            asks: self.world.stage(slot).mechanism.asks(),
+            asks: self.world.decisions.stage(slot).mechanism.asks(),
             may_veto: proposal_state.stage_state.takes_vetoes,
             proposal_state,
-            position_if_executed: moved(position.course(), &self.world.remaining_step(at)),
-            risk: proposals.risk[at],
-            strain: proposals.strain[at],
-            merit: proposals.merit[at],
-            theft_loss: proposals.loss[at],
+            position_if_executed: moved(position.course(), &self.world.decisions.remaining_step(&self.world.work, at)),
+            risk: proposals.risk()[at],
+            strain: proposals.strain()[at],
+            merit: proposals.merit()[at],
+            theft_loss: proposals.loss()[at],
             need,
             // A motion's prior takes the place of trust altogether.
-            theft_prior: motion
-                .map_or((proposals.doubt[at], typical_theft_loss(self.world.scenario)), |motion| (1.0, -motion.prior)),
-            reading_errors: self.reading_errors(proposals.shared_error[at], need),
-            source: proposals.source[at],
-            proposer: proposals.proposer[at],
-            is_from_adversary: proposals.adversary[at] || motion.is_some_and(|motion| motion.insiders == Stance::Support),
+            theft_prior: motion.map_or(
+                (proposals.doubt()[at], behaviour::judgement::typical_theft_loss(self.world.run.in_force.value.diversion_loss.0)),
+                |motion| (1.0, -motion.prior),
+            ),
+            reading_errors: self.reading_errors(proposals.shared_error()[at], need),
+            source: proposals.source()[at],
+            proposer: proposals.proposer()[at],
+            is_from_adversary: proposals.adversary()[at] || motion.is_some_and(|motion| motion.insiders == Stance::Support),
             is_motion: motion.is_some(),
-            is_obstructed: proposals.obstructed[at],
+            is_obstructed: proposals.obstructed()[at],
         }
     }
 
     /// What is chosen from tonight; proposals that are compared with each other lie side by side.
     pub fn slate(&self) -> &'w [Slot] {
-        self.world.review_shortlist.slots()
+        self.world.attention.review_shortlist.slots()
     }
 
     /// Whether two proposals are on the same ballot.
     pub fn are_compared(&self, one: Slot, other: Slot) -> bool {
-        self.world.joint_ballot_key(one) == self.world.joint_ballot_key(other)
+        self.world.decisions.joint_ballot_key(&self.world.run, &self.world.bodies, one)
+            == self.world.decisions.joint_ballot_key(&self.world.run, &self.world.bodies, other)
     }
 
     /// Everybody with a chair in the body that a proposal lies before: whoever sat there when it came may have a say still.
     pub fn voters(&self, slot: Slot) -> impl Iterator<Item = PartyId> + 'w {
         let world = self.world;
-        let body = world.seats.row(world.states[slot.idx()].stage_state.row).body;
-        let members = body.into_iter().flat_map(move |body| world.seats.chairs(body));
-        members.filter(move |party| world.parties.active[party.idx()])
+        let body = world.bodies.seats.row(world.decisions.states[slot.idx()].stage_state.row).body;
+        let members = body.into_iter().flat_map(move |body| world.bodies.seats.chairs(body));
+        members.filter(move |party| world.members.table.active()[party.idx()])
     }
 
     /// Whether a party has a say on a proposal and has read it.
     pub fn has_read(&self, party: PartyId, slot: Slot) -> bool {
-        self.world.states[slot.idx()].readers.marks[party.idx()].only(Flags::READ | Flags::SEATED, Flags::NONE)
+        self.world.decisions.states[slot.idx()].readers.marks[party.idx()].only(Flags::READ | Flags::SEATED, Flags::NONE)
     }
 
     /// The group of a party.
     #[inline(always)]
     pub fn group(&self, party: PartyId) -> GroupId {
-        self.world.parties.group[party.idx()]
+        self.world.members.table.group()[party.idx()]
     }
 
     /// The rows of a group's members.
     pub(crate) fn parties_of(&self, group: GroupId) -> std::ops::Range<usize> {
-        self.world.scenario.groups[group.idx()].parties()
+        self.world.run.in_force.groups[group.idx()].parties()
     }
 
     /// A group, for those of its members who look at what a source brings forward.
     #[inline]
-    pub fn crowd(&self, group: GroupId, source: SourceId) -> Crowd {
-        let Group { first, tolerance, stake, rho, .. } = self.world.scenario.groups[group.idx()];
-        let World { parties, sentiment, .. } = self.world;
-        let own_benefit = self.world.scenario.private_benefit(group, source);
-        Crowd { tolerance, stake, rho, own_benefit, leads: parties.leads[first.idx()], trust: sentiment.trust()[group.idx()] }
+    pub fn crowd(&self, group: GroupId, source: SourceId) -> GroupView {
+        let Group { first, tolerance, stake, rho, .. } = self.world.run.in_force.groups[group.idx()];
+        let parties = &self.world.members.table;
+        let sentiment = &self.world.attitudes.sentiment;
+        let own_benefit = self.world.run.in_force.private_benefit(group, source);
+        GroupView {
+            tolerance,
+            stake,
+            rho,
+            own_benefit,
+            leads: parties.leads()[first.idx()],
+            trust: sentiment.trust()[group.idx()],
+        }
     }
 
     /// How bad a proposal must look before a party objects, units of merit.
     #[inline(always)]
     pub fn theta(&self, party: PartyId) -> f64 {
-        self.world.parties.judging[party.idx()].theta
+        self.world.members.table.judging()[party.idx()].theta
     }
 
     /// An open proposal in front of a party of this crowd that has read it.
     #[inline(always)]
-    pub fn sight(&self, party: PartyId, matter: &Matter, crowd: &Crowd) -> Sight {
+    pub fn sight(&self, party: PartyId, matter: &ProposalView, crowd: &GroupView) -> Perception {
         let (doubt, loss) = matter.theft_prior;
-        Sight {
+        Perception {
             course_gain: self.position_gain(party, &matter.position_if_executed, crowd.leads),
             risk: matter.risk,
-            trust: crowd.trust - doubt * (crowd.trust + loss),
+            trust: behaviour::judgement::prior(crowd.trust, doubt, loss),
             evidence: self.evidence(party, matter),
             strain: matter.strain,
             say_gain: matter.proposal_state.say_gains.get(party.idx()).copied().unwrap_or(0.0),
@@ -206,115 +204,133 @@ impl<'w> View<'w> {
 
     /// What reading an open proposal tells a party of its worth.
     #[inline(always)]
-    pub fn evidence(&self, party: PartyId, matter: &Matter) -> Evidence {
+    pub fn evidence(&self, party: PartyId, matter: &ProposalView) -> Evidence {
         self.evidence_with_error(party, matter, matter.proposal_state.readers.number[party.idx()])
     }
 
     /// Returns what a party that has not read an open proposal would see in it.
-    pub(crate) fn prospective_sight(&self, party: PartyId, matter: &Matter, crowd: &Crowd) -> Sight {
-        let World { scenario, proposals, rng, .. } = self.world;
+    pub(crate) fn prospective_sight(&self, party: PartyId, matter: &ProposalView, crowd: &GroupView) -> Perception {
+        let Run { in_force: scenario, rng, .. } = &self.world.run;
+        let proposals = &self.world.decisions.proposals;
         let (lineage, group) =
-            (proposals.lineage[matter.proposal_state.proposal.idx()], &scenario.groups[self.group(party).idx()]);
+            (proposals.lineage()[matter.proposal_state.proposal.idx()], &scenario.groups[self.group(party).idx()]);
         let error = rng.normal(Purpose::Judgement, lineage.0, group.key, group.place_of(party).into());
-        Sight { evidence: self.evidence_with_error(party, matter, error), ..self.sight(party, matter, crowd) }
+        Perception { evidence: self.evidence_with_error(party, matter, error), ..self.sight(party, matter, crowd) }
     }
 
     #[inline(always)]
-    fn evidence_with_error(&self, party: PartyId, matter: &Matter, own_error: f64) -> Evidence {
+    fn evidence_with_error(&self, party: PartyId, matter: &ProposalView, own_error: f64) -> Evidence {
         let (shared, own) = matter.reading_errors;
         let error = shared + own * own_error;
-        let evidence = noisy_evidence(&self.world.parties.judging[party.idx()], error, matter.merit, matter.theft_loss);
+        let evidence = noisy_evidence(&self.world.members.table.judging()[party.idx()], error, matter.merit, matter.theft_loss);
         // No money can go astray in a motion, so all of the error shows as merit.
         if matter.is_motion { Evidence { merit: evidence.merit + evidence.loss, loss: 0.0, ..evidence } } else { evidence }
     }
 
     /// An idea in front of the party that has it. It expects of its own ideas what ideas are worth, not what is submitted.
-    pub fn sight_of_idea(&self, idea: &Idea, crowd: &Crowd) -> Sight {
-        let (expected, _) = self.world.scenario.sources[idea.source.idx()].merit.moments();
-        let World { parties, rng, .. } = self.world;
+    pub fn sight_of_idea(&self, idea: &Idea, crowd: &GroupView) -> Perception {
+        let (expected, _) = self.world.run.in_force.sources[idea.source.idx()].merit.moments();
+        let parties = &self.world.members.table;
+        let rng = &self.world.run.rng;
         let p = idea.proposer.idx();
-        let group = &self.world.scenario.groups[parties.group[p].idx()];
+        let group = &self.world.run.in_force.groups[parties.group()[p].idx()];
         let (shared, own) = self.reading_errors(idea.shared_error, 1.0);
         let error = rng.normal(Purpose::Judgement, idea.lineage.0, group.key, group.place_of(idea.proposer).into());
-        Sight {
-            course_gain: self.position_gain(idea.proposer, &moved(self.world.course(), &idea.step), crowd.leads),
+        Perception {
+            course_gain: self.position_gain(idea.proposer, &moved(self.world.work.position.course(), &idea.step), crowd.leads),
             risk: idea.risk,
             trust: expected,
-            evidence: noisy_evidence(&parties.judging[p], shared + own * error, idea.merit, 0.0),
+            evidence: noisy_evidence(&parties.judging()[p], shared + own * error, idea.merit, 0.0),
             strain: 0.0,
             say_gain: 0.0,
         }
     }
 
-    /// What all readers get wrong together, and the share of its own error that each of them keeps: the variance stays the same where
-    /// reading takes an item's attention. What draws twice as much is looked at as if it were read twice, which cures no common error.
+    /// What all readers get wrong together, and the share of its own error that each of them keeps.
     fn reading_errors(&self, shared_error: f64, need: f64) -> (f64, f64) {
-        let share = self.world.scenario.organisation.vigilance.shared_error.value();
-        (math::sqrt(share) * shared_error, math::sqrt((1.0 - share) * need))
+        let share = self.world.run.in_force.organisation.vigilance.shared_error.value();
+        behaviour::judgement::reading_errors(share, shared_error, need)
     }
 
     /// What bodies have let pass today, each with its readers: members who know what it is.
     pub fn let_pass(&self) -> impl Iterator<Item = (Slot, impl Iterator<Item = PartyId>)> {
-        self.world.concerns.passed().iter().map(move |(slot, body)| {
-            let readers = &self.world.states[slot.idx()].readers;
+        self.world.attitudes.concerns.passed().iter().map(move |(slot, body)| {
+            let readers = &self.world.decisions.states[slot.idx()].readers;
             (*slot, self.members(*body).filter(move |party| readers.has(*party, Flags::READ)))
         })
     }
 
     /// Whether a party that sees a theft tells others of it.
-    pub fn speaks_up(&self, party: PartyId, matter: &Matter) -> bool {
-        let lineage = self.world.proposals.lineage[matter.proposal_state.proposal.idx()].0;
-        self.world.uniform_draw(party, Purpose::Candour, lineage) < self.world.scenario.organisation.vigilance.candour.value()
+    pub fn speaks_up(&self, party: PartyId, matter: &ProposalView) -> bool {
+        let lineage = self.world.decisions.proposals.lineage()[matter.proposal_state.proposal.idx()].0;
+        self.world.members.uniform_draw(&self.world.run, party, Purpose::Candour, lineage)
+            < self.world.run.in_force.organisation.vigilance.candour.value()
     }
 
     /// What is judged at a hearing, of which proposal, and by whom.
     pub fn hearing(&self, hearing: &Hearing) -> (Ground, Slot, &'w [PartyId]) {
-        self.world.objections.hearing(hearing)
+        self.world.decisions.objections.hearing(hearing)
     }
 
     /// Whether a party is behind a proposal: it brought it forward, or works for whoever did. Only insiders know the adversary's, and
     /// they know of no other plan.
     #[inline(always)]
-    pub fn is_behind(&self, party: PartyId, matter: &Matter) -> bool {
-        let is_paid = || self.world.parties.bought[party.idx()] || self.world.is_bribed(party, matter.proposal_state.proposal);
+    pub fn is_behind(&self, party: PartyId, matter: &ProposalView) -> bool {
+        let is_paid = || {
+            self.world.members.table.bought()[party.idx()] || self.world.attack.is_bribed(party, matter.proposal_state.proposal)
+        };
         if matter.is_from_adversary { is_paid() } else { matter.proposer == party && !matter.is_motion }
     }
 
     /// Whether a party is paid to oppose a proposal.
     #[inline(always)]
-    pub fn is_against(&self, party: PartyId, matter: &Matter) -> bool {
-        matter.is_obstructed && self.world.parties.bought[party.idx()]
+    pub fn is_against(&self, party: PartyId, matter: &ProposalView) -> bool {
+        matter.is_obstructed && self.world.members.table.bought()[party.idx()]
     }
 
     /// A ground that counts against a proposal, for somebody who has none: low value, which judges see most often, if it does.
-    pub fn pretext(&self, matter: &Matter) -> Ground {
-        let listed = self.world.stage(matter.slot).mechanism.grounds().filter(|grounds| !grounds.contains(&Ground::LowValue));
+    pub fn pretext(&self, matter: &ProposalView) -> Ground {
+        let listed =
+            self.world.decisions.stage(matter.slot).mechanism.grounds().filter(|grounds| !grounds.contains(&Ground::LowValue));
         listed.and_then(<[Ground]>::first).copied().unwrap_or(Ground::LowValue)
     }
 
     /// The ground that an insider who opposes a proposal adds to its ballot or gives for its objection, if it accuses the proposer.
-    pub(crate) fn accusation(&self, matter: &Matter) -> Option<Ground> {
-        (self.world.adversary.accuses() && !matter.is_motion).then_some(Ground::SelfDealing)
+    pub(crate) fn accusation(&self, matter: &ProposalView) -> Option<Ground> {
+        (self.world.attack.accuses() && !matter.is_motion).then_some(Ground::SelfDealing)
     }
 
     /// Calls `met` with every party that has arrived, even if it has left, and its [`View::patience`], in party order.
     #[inline]
-    pub fn each_patience(&self, mut met: impl FnMut(PartyId, f64)) {
-        self.world.rows_in_use().flatten().map(PartyId::at).for_each(|party| met(party, self.patience(party)));
+    pub fn for_each_exit_margin(&self, mut met: impl FnMut(PartyId, f64)) {
+        self.world
+            .members
+            .rows_in_use(&self.world.run)
+            .flatten()
+            .map(PartyId::at)
+            .for_each(|party| met(party, self.patience(party)));
     }
 
-    /// As [`View::each_patience`], but only for those who may change their mind: present and below their level, or on notice and not.
+    /// The former name of [`View::for_each_exit_margin`].
+    #[deprecated(note = "renamed to `for_each_exit_margin`")]
+    #[doc(hidden)]
+    pub fn each_patience(&self, met: impl FnMut(PartyId, f64)) {
+        self.for_each_exit_margin(met);
+    }
+
+    /// As [`View::for_each_exit_margin`], but only for those who may change their mind: present and below their level, or on notice and not.
     pub(crate) fn each_restless(&self, mut met: impl FnMut(PartyId, f64)) {
         let (world, mut patience) = (self.world, [0.0; MAX_FLAGS]);
-        for rows in world.rows_in_use() {
+        for rows in world.members.rows_in_use(&world.run) {
             for first in rows.clone().step_by(MAX_FLAGS) {
                 let some = first..rows.end.min(first + MAX_FLAGS);
-                let (active, on_notice) = (&world.parties.active[some.clone()], &world.parties.on_notice[some.clone()]);
+                let (active, on_notice) =
+                    (&world.members.table.active()[some.clone()], &world.members.table.on_notice()[some.clone()]);
                 let patience = &mut patience[..some.len()];
                 let restless = vectorised(
                     #[inline(always)]
                     || {
-                        world.fill_exit_margins(some, patience);
+                        world.attitudes.fill_exit_margins(&world.run, &world.members, &world.finance, some, patience);
                         let changes = |((patience, active), on_notice): ((&f64, &bool), &bool)| {
                             (*patience < 0.0) & active & !on_notice | (*patience >= 0.0) & on_notice
                         };
@@ -329,64 +345,65 @@ impl<'w> View<'w> {
     /// Whether a party that has given no notice may give it today. Whoever works for the adversary stays where the money is.
     pub fn may_give_notice(&self, party: PartyId) -> bool {
         let world = self.world;
-        let Parties { active, on_notice, bought, .. } = &world.parties;
-        let is_there = active[party.idx()] && !on_notice[party.idx()] && !bought[party.idx()];
-        is_there && world.do_terms_allow_notice(party)
+        let parties = &world.members.table;
+        let is_there = parties.active()[party.idx()] && !parties.on_notice()[party.idx()] && !parties.bought()[party.idx()];
+        is_there && world.decisions.do_terms_allow_notice(&world.run, party)
     }
 
     /// Whether a party has given notice and may take it back.
     #[inline]
     pub fn may_take_notice_back(&self, party: PartyId) -> bool {
         let is_free =
-            || self.world.exit_notice_of(party).is_some_and(|it| !it.bound && it.reason != crate::event::Reason::Planned);
+            || self.world.members.exit_notice_of(party).is_some_and(|it| !it.bound && it.reason != crate::event::Reason::Planned);
         let may = |right: &Exit| right.notice.retractable && is_free();
-        !self.world.exits.notices().is_empty() && may(self.world.exit_terms(party))
+        !self.world.members.exits.notices().is_empty() && may(self.world.members.exit_terms(&self.world.run, party))
     }
 
     /// Parties that may protest, and whether each does. Whoever is on its way out does not.
     pub fn may_protest(&self) -> impl Iterator<Item = (PartyId, bool)> {
-        let members = self.world.scenario.organisation.protest.into_iter().flat_map(move |protest| self.members(protest.body));
-        let free = members.filter(move |party| !self.world.exit_notice_of(*party).is_some_and(|notice| notice.bound));
-        free.map(move |party| (party, self.world.parties.protests[party.idx()]))
+        let members =
+            self.world.run.in_force.organisation.protest.into_iter().flat_map(move |protest| self.members(protest.body));
+        let free = members.filter(move |party| !self.world.members.exit_notice_of(*party).is_some_and(|notice| notice.bound));
+        free.map(move |party| (party, self.world.members.table.protests()[party.idx()]))
     }
 
     /// How far above the level at which it leaves a party begins to protest.
     pub fn unease(&self) -> f64 {
-        self.world.scenario.organisation.protest.map_or(0.0, |protest| protest.margin)
+        self.world.run.in_force.organisation.protest.map_or(0.0, |protest| protest.margin)
     }
 
     /// How far a party is above the level below which it leaves; negative when it is below.
     pub fn patience(&self, party: PartyId) -> f64 {
-        let mut patience = [0.0];
-        self.world.fill_exit_margins(party.idx()..party.idx() + 1, &mut patience);
-        patience[0]
+        self.world.attitudes.exit_margin(&self.world.run, &self.world.members, &self.world.finance, party)
     }
 
     /// How many proposals of a source were stopped and how many accepted, for a proposer who learns from that.
     pub fn acceptance_met(&self, source: SourceId) -> Option<(u32, u32)> {
-        self.world.scenario.sources[source.idx()].anticipates.then(|| self.world.arrivals[source.idx()].met())
+        self.world.run.in_force.sources[source.idx()].anticipates.then(|| self.world.decisions.arrivals[source.idx()].met())
     }
 
     /// The members of a body that are there.
     pub fn members(&self, body: BodyId) -> impl Iterator<Item = PartyId> + 'w {
         let world = self.world;
-        world.seats.members(body).filter(|party| world.parties.active[party.idx()])
+        world.bodies.seats.members(body).filter(|party| world.members.table.active()[party.idx()])
     }
 
     /// How far apart two parties are in what they want: squared distance of their ideals.
     pub fn distance_between(&self, one: PartyId, other: PartyId) -> f64 {
-        distance_squared(&self.world.ideal_points.of(one), &self.world.ideal_points.of(other))
+        distance_squared(&self.world.members.ideal_points.of(one), &self.world.members.ideal_points.of(other))
     }
 
     /// How clear a ground must be to a judge, units of merit.
     pub fn proof(&self) -> f64 {
-        self.world.scenario.value.proof.0
+        self.world.run.in_force.value.proof.0
     }
 
     /// By how much a course that would be `ahead` is nearer to what a party wants; whoever leads gives way to those who pay.
     #[inline(always)]
     fn position_gain(&self, party: PartyId, ahead: &Point, leads: bool) -> f64 {
-        let World { ideal_points, funder_influence, position, .. } = self.world;
+        let ideal_points = &self.world.members.ideal_points;
+        let funder_influence = &self.world.attitudes.funder_influence;
+        let position = &self.world.work.position;
         let course = position.course();
         if leads {
             let wish = funder_influence.bend(&ideal_points.of(party));
@@ -395,14 +412,4 @@ impl<'w> View<'w> {
             ideal_points.squared_distance_gain(party, course, ahead)
         }
     }
-}
-
-/// Half of the error shows as merit, half as loss, so that an honest proposal can look like a dishonest one.
-///
-/// * `error`: how the party misjudges it, standard normal; without a meaning for those who judge without error.
-#[inline(always)]
-fn noisy_evidence(judging: &Judging, error: f64, merit: f64, loss: f64) -> Evidence {
-    let Judging { grasp, blur, unease, .. } = *judging;
-    let error = if blur > 0.0 { blur * error } else { 0.0 };
-    Evidence { grasp, merit: grasp * merit + 0.5 * error, loss: 0.5 * error - grasp * loss, unease }
 }

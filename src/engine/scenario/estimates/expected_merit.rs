@@ -1,23 +1,8 @@
 //! The expected merit of submitted proposals, given that proposers withhold ideas they dislike.
 
+use crate::behaviour::judgement::evidence_weights;
 use crate::scenario::{Scenario, Source};
 use folkmoot_base::math;
-
-/// How a reader with this context weighs evidence: `(g, g * sigma, (alpha / 2)(1 - g) tau^2)`.
-///
-/// `sigma^2 = (1 - c) / c` is the variance of its error and `g = tau^2 / (tau^2 + sigma^2)` the weight of what it read.
-/// No context (0) and full context (1) are branches of their own: nothing is seen, or everything.
-pub(crate) fn evidence_weights(context: f64, alpha: f64, prior_variance: f64) -> (f64, f64, f64) {
-    if context <= 0.0 {
-        (0.0, 0.0, 0.5 * alpha * prior_variance)
-    } else if context >= 1.0 {
-        (1.0, 0.0, 0.0)
-    } else {
-        let variance = (1.0 - context) / context;
-        let grasp = prior_variance / (prior_variance + variance);
-        (grasp, grasp * math::sqrt(variance), 0.5 * alpha * (1.0 - grasp) * prior_variance)
-    }
-}
 
 /// Mean merit of what reaches a route: proposers keep back what they do not like themselves.
 ///

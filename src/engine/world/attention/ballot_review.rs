@@ -1,10 +1,10 @@
 //! Rereading: by voters on the last day of a stage with replaceable ballots, and by silent readers whose proposer has since been
 //! caught. Proposals that are compared with others are presented on their last day.
 
-use crate::world::World;
-use crate::world::attention::readers::{Flags, Readers, StageAction};
+use super::readers::{Flags, Readers, StageAction};
+use crate::world::decisions::proposal_state::ProposalState;
 use crate::world::decisions::stage_state::StageState;
-use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
+use crate::world::{Attention, Bodies, Decisions, Members, Run, Slot};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::units::{BodyId, GroupId, PartyId, Ticks};
 
@@ -19,24 +19,24 @@ impl ClosingProposals {
     }
 }
 
-impl World<'_> {
+impl Attention {
     /// Where a stage ends tomorrow: asks those who have voted once more if ballots may be replaced, and lays out what is chosen from.
-    pub(crate) fn prompt_ballot_review(&mut self) {
+    pub fn prompt_ballot_review(&mut self, run: &Run, members: &Members, bodies: &Bodies, decisions: &mut Decisions) {
         self.review_shortlist.0.clear();
-        let tomorrow = self.now + Ticks(1);
-        for at in 0..self.open_proposals.open().len() {
-            let slot = self.open_proposals.open()[at];
-            let state = &mut self.states[slot.idx()];
+        let tomorrow = run.now + Ticks(1);
+        for at in 0..decisions.open_proposals.open().len() {
+            let slot = decisions.open_proposals.open()[at];
+            let state = &mut decisions.states[slot.idx()];
             let is_doubted = std::mem::take(&mut state.doubted);
             if !state.stage_state.live || !is_doubted && state.stage_state.closes != tomorrow {
                 continue;
             }
             let ProposalState { audience, stage_state: StageState { opened, closes, row, .. }, .. } = *state;
-            let mechanism = &self.stage(slot).mechanism;
+            let mechanism = &decisions.stage(slot).mechanism;
             if is_doubted && matches!(mechanism.asks(), Asks::Objection | Asks::Nothing) {
                 // Whoever let a proposal pass in silence may still object, and fears what is pending the more.
                 let let_pass = |marks: Flags, _| marks.only(Flags::READ | Flags::SEATED, Flags::MAY_ACT | Flags::OBJECTED);
-                self.let_members_act_again(slot, audience, let_pass);
+                self.let_members_act_again((run, members, bodies), decisions, slot, audience, let_pass);
             }
             if closes != tomorrow {
                 continue;
@@ -46,24 +46,34 @@ impl World<'_> {
             }
             if mechanism.asks_again() {
                 let voted = |marks: Flags, act: StageAction| marks.any(Flags::SEATED) && act.is_ballot();
-                self.let_members_act_again(slot, self.seats.row(row).body, voted);
+                self.let_members_act_again((run, members, bodies), decisions, slot, bodies.seats.row(row).body, voted);
             }
         }
         if self.review_shortlist.0.len() > 1 {
             let mut slate = std::mem::take(&mut self.review_shortlist.0);
-            self.sort_by_joint_ballot(&mut slate);
+            decisions.sort_by_joint_ballot(run, bodies, &mut slate);
             self.review_shortlist = ClosingProposals(slate);
         }
     }
 
     /// Members of a body may act again if this is so of them.
-    fn let_members_act_again(&mut self, slot: Slot, body: Option<BodyId>, is_so: impl Fn(Flags, StageAction) -> bool) {
-        let World { states, seats, parties, finished_reads, cases, removals, .. } = self;
+    fn let_members_act_again(
+        &mut self,
+        (run, members, bodies): (&Run, &Members, &Bodies),
+        decisions: &mut Decisions,
+        slot: Slot,
+        body: Option<BodyId>,
+        is_so: impl Fn(Flags, StageAction) -> bool,
+    ) {
+        let states = &mut decisions.states;
+        let seats = &bodies.seats;
+        let Members { table: parties, cases, removals, .. } = members;
+        let finished_reads = &mut self.finished_reads;
         let Readers { marks, act, .. } = &mut states[slot.idx()].readers;
         let is_excluded = |party| cases.is_suspended(party) || body.is_some_and(|body| removals.is_removed(party, body));
-        let has_seats = |group| body.is_some_and(|body| self.scenario.bodies[body.idx()].groups.contains(&GroupId::at(group)));
-        for run in body.into_iter().flat_map(|body| seats.runs(body)).filter(|run| has_seats(run.group)) {
-            for p in run.parties().filter(|p| parties.active[*p]) {
+        let has_seats = |group| body.is_some_and(|body| run.in_force.bodies[body.idx()].groups.contains(&GroupId::at(group)));
+        for seat_run in body.into_iter().flat_map(|body| seats.runs(body)).filter(|seat_run| has_seats(seat_run.group)) {
+            for p in seat_run.parties().filter(|p| parties.active()[*p]) {
                 if is_so(marks[p], act[p]) && !is_excluded(PartyId::at(p)) {
                     marks[p].set(Flags::MAY_ACT);
                     finished_reads.push((PartyId::at(p), slot));

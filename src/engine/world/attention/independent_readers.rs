@@ -3,11 +3,10 @@
 //! Who will read a proposal before its stage closes, and when, is known on arrival and noted in the `ReadSchedule`. The others
 //! cost nothing until another stage opens.
 
+use super::read_schedule::{READER_BATCH_SIZE, reader_batches};
+use super::readers::{Flags, Readers};
 use crate::event::Event;
-use crate::world::World;
-use crate::world::attention::read_schedule::{READER_BATCH_SIZE, reader_batches};
-use crate::world::attention::readers::{Flags, Readers};
-use crate::world::decisions::slot::Slot;
+use crate::world::{Attention, Bodies, Decisions, Run, Slot};
 use folkmoot_base::dice::Purpose;
 use folkmoot_base::math;
 use folkmoot_base::math::simd::{MAX_FLAGS, Positions, vectorised};
@@ -15,18 +14,20 @@ use folkmoot_base::units::{PartyId, Tick};
 use std::hint::select_unpredictable;
 use std::ops::Range;
 
-impl World<'_> {
+impl Attention {
     /// Before another stage asks: what those who read alone still need of the proposal.
-    pub(in crate::world) fn save_reading_progress(&mut self, slot: Slot) {
-        let World { seats, states, reading_queue, proposals, .. } = self;
+    pub fn save_reading_progress(&self, run: &Run, bodies: &Bodies, decisions: &mut Decisions, slot: Slot) {
+        let seats = &bodies.seats;
+        let Decisions { states, proposals, .. } = decisions;
+        let reading_queue = &self.reading_queue;
         let state = &mut states[slot.idx()];
         let Some(body) = state.audience else { return };
         let (had, salience) = (f64::from(state.stage_state.had(Tick::NEVER).0), state.salience);
-        for run in seats.runs(body).iter().filter(|run| self.scenario.groups[run.group].alone) {
-            state.readers.work_out_all(run.parties(), proposals.need[state.proposal.idx()] / salience);
+        for seat_run in seats.runs(body).iter().filter(|seat_run| run.in_force.groups[seat_run.group].alone) {
+            state.readers.work_out_all(seat_run.parties(), proposals.need()[state.proposal.idx()] / salience);
             let Readers { marks, number, .. } = &mut state.readers;
-            let rates = &reading_queue.independent_schedule.rates[run.parties()];
-            for ((marks, need), rate) in marks[run.parties()].iter_mut().zip(&mut number[run.parties()]).zip(rates) {
+            let rates = &reading_queue.independent_schedule.rates[seat_run.parties()];
+            for ((marks, need), rate) in marks[seat_run.parties()].iter_mut().zip(&mut number[seat_run.parties()]).zip(rates) {
                 let left = (*need - rate * had) * salience;
                 *need = if marks.take(Flags::QUEUED) { left } else { *need };
             }
@@ -34,13 +35,15 @@ impl World<'_> {
     }
 
     /// Attention that is owed is missing on everything that lies on the desk of a reader who reads each item alone.
-    fn charge_reading_debts(&mut self) {
-        let World { reading_queue, states, proposals, open_proposals, now, .. } = self;
+    fn charge_reading_debts(&mut self, run: &Run, decisions: &mut Decisions) {
+        let reading_queue = &mut self.reading_queue;
+        let Decisions { states, proposals, open_proposals, .. } = decisions;
+        let now = &run.now;
         reading_queue.independent_schedule.pay_debts(|party, lost| {
             for slot in open_proposals.open() {
                 let state = &mut states[slot.idx()];
                 if state.stage_state.stopped > *now && state.readers.has(party, Flags::QUEUED) {
-                    state.readers.work_out(party.idx(), proposals.need[state.proposal.idx()] / state.salience);
+                    state.readers.work_out(party.idx(), proposals.need()[state.proposal.idx()] / state.salience);
                     state.readers.number[party.idx()] += lost;
                 }
             }
@@ -48,9 +51,11 @@ impl World<'_> {
     }
 
     /// Reading of the day by those who read each item alone.
-    pub(crate) fn read_independently(&mut self) {
-        self.charge_reading_debts();
-        let World { reading_queue, states, finished_reads, events, now, .. } = self;
+    pub fn read_independently(&mut self, run: &Run, events: &mut Vec<Event>, decisions: &mut Decisions) {
+        self.charge_reading_debts(run, decisions);
+        let Attention { reading_queue, finished_reads, .. } = self;
+        let states = &mut decisions.states;
+        let now = &run.now;
         let schedule = &mut reading_queue.independent_schedule;
         let (entries, mut bench) = (schedule.open(*now), std::mem::take(&mut schedule.bench));
         let tomorrow = Tick(now.0 + 1);
@@ -101,15 +106,24 @@ impl World<'_> {
 
     /// Lays a proposal before members who read each item alone: notes who will have read it before the stage closes. The others are found
     /// unread then, at no cost until then.
-    pub(in crate::world) fn schedule_reading(&mut self, slot: Slot, group: usize, range: Range<usize>) {
-        let World { states, reading_queue, proposals, rng, now, .. } = self;
+    pub(super) fn schedule_reading(
+        &mut self,
+        run: &Run,
+        decisions: &mut Decisions,
+        slot: Slot,
+        group: usize,
+        range: Range<usize>,
+    ) {
+        let Decisions { states, proposals, .. } = decisions;
+        let reading_queue = &mut self.reading_queue;
+        let Run { rng, now, .. } = run;
         let (state, schedule) = (&mut states[slot.idx()], &mut reading_queue.independent_schedule);
         let at = state.proposal.idx();
-        let mut luck = rng.stream(Purpose::Judgement, proposals.lineage[at].0, self.scenario.groups[group].key, 0);
-        luck.seek((range.start - self.scenario.groups[group].first.idx()) as u64);
+        let mut luck = rng.stream(Purpose::Judgement, proposals.lineage()[at].0, run.in_force.groups[group].key, 0);
+        luck.seek((range.start - run.in_force.groups[group].first.idx()) as u64);
         // A day more than there is, for rounding.
         let days = f64::from(state.stage_state.latest.since(*now).0) + 1.0;
-        let (stretch, salience) = (proposals.need[at] / state.salience, state.salience);
+        let (stretch, salience) = (proposals.need()[at] / state.salience, state.salience);
         let subject = (slot, state.proposal);
         let Readers { marks, number, .. } = &mut state.readers;
         let mut bench = std::mem::take(&mut schedule.bench);
@@ -134,35 +148,45 @@ impl World<'_> {
     }
 
     /// A reader who is asked late has not read on the days since the stage opened.
-    pub(in crate::world) fn start_reading_today(&mut self, slot: Slot, party: PartyId) {
-        let (state, p) = (&mut self.states[slot.idx()], party.idx());
+    pub(super) fn start_reading_today(&self, run: &Run, decisions: &mut Decisions, slot: Slot, party: PartyId) {
+        let (state, p) = (&mut decisions.states[slot.idx()], party.idx());
         if state.readers.has(party, Flags::QUEUED) {
-            let missed = self.reading_queue.independent_schedule.rates[p] * f64::from(state.stage_state.had(self.now).0);
-            state.readers.work_out(p, self.proposals.need[state.proposal.idx()] / state.salience);
+            let missed = self.reading_queue.independent_schedule.rates[p] * f64::from(state.stage_state.had(run.now).0);
+            state.readers.work_out(p, decisions.proposals.need()[state.proposal.idx()] / state.salience);
             state.readers.number[p] += missed;
         }
     }
 
     /// A proposal becomes conspicuous to readers who read each item alone: what they still need of it takes them less time from tomorrow on.
-    pub(in crate::world) fn speed_up_reading(&mut self, slot: Slot, group: usize, range: Range<usize>) {
-        let (salience, alarm) = (self.states[slot.idx()].salience, self.scenario.value.alarm.0);
+    pub(super) fn speed_up_reading(
+        &mut self,
+        run: &Run,
+        decisions: &mut Decisions,
+        slot: Slot,
+        group: usize,
+        range: Range<usize>,
+    ) {
+        let (salience, alarm) = (decisions.states[slot.idx()].salience, run.in_force.value.alarm.0);
         // Objections are made in the evening, after the day's reading.
-        self.reschedule_reading(slot, (group, range), Tick(self.now.0 + 1), |left| left * salience / alarm);
+        self.reschedule_reading(run, decisions, (slot, group, range), Tick(run.now.0 + 1), |left| left * salience / alarm);
     }
 
     /// Changes what those who read each item alone still need of a proposal on a `morning`.
     pub(super) fn reschedule_reading(
         &mut self,
-        slot: Slot,
-        (group, range): (usize, Range<usize>),
+        run: &Run,
+        decisions: &mut Decisions,
+        (slot, group, range): (Slot, usize, Range<usize>),
         morning: Tick,
         rescaled: impl Fn(f64) -> f64,
     ) {
-        let World { states, reading_queue, proposals, rng, .. } = self;
+        let Decisions { states, proposals, .. } = decisions;
+        let reading_queue = &mut self.reading_queue;
+        let rng = &run.rng;
         let (state, schedule) = (&mut states[slot.idx()], &mut reading_queue.independent_schedule);
         let at = state.proposal.idx();
-        let mut luck = rng.stream(Purpose::Judgement, proposals.lineage[at].0, self.scenario.groups[group].key, 0);
-        state.readers.work_out_all(range.clone(), proposals.need[at] / state.salience);
+        let mut luck = rng.stream(Purpose::Judgement, proposals.lineage()[at].0, run.in_force.groups[group].key, 0);
+        state.readers.work_out_all(range.clone(), proposals.need()[at] / state.salience);
         let had = f64::from(state.stage_state.had(morning).0);
         let mut bench = std::mem::take(&mut schedule.bench);
         let mut notes = schedule.notes((slot, state.proposal));

@@ -11,7 +11,7 @@
 //! ```
 
 use crate::reuse::ReusableBuffer;
-use crate::world::decisions::slot::Slot;
+use crate::world::Slot;
 use folkmoot_base::units::{PartyId, ProposalId, Tick};
 use std::ops::Range;
 

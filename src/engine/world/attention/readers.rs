@@ -3,12 +3,13 @@
 //! Large bodies have thousands of readers for each open proposal, and most steps of a stage look at one property of all of them:
 //! who may still act, who took part, whose weight it was. Each such step is one walk over one narrow column.
 
+use super::reading_queue::{ReadingAssignment, ReadingQueue};
 use crate::reuse::take_and_refill;
 use crate::scenario::{Group, Scenario};
-use crate::world::attention::reading_queue::{ReadingAssignment, ReadingQueue};
-use crate::world::decisions::slot::Slot;
+use crate::world::Slot;
 use folkmoot_base::dice::Stream;
-use folkmoot_base::math::{self, simd::vectorised};
+use folkmoot_base::math;
+use folkmoot_base::math::simd::vectorised;
 use folkmoot_base::units::{GroupId, PartyId};
 use std::mem::take;
 use std::ops::Range;

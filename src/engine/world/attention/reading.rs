@@ -6,13 +6,13 @@
 //!
 #![doc = include_str!("../../description/attention.md")]
 
+use super::read_schedule::{ReaderBatchBuffers, reader_batches};
+use super::readers::{Flags, caches_error_draws};
+use super::reading_queue::ReadingAssignment;
 use crate::event::Event;
 use crate::scenario::Scenario;
-use crate::world::attention::read_schedule::{ReaderBatchBuffers, reader_batches};
-use crate::world::attention::readers::{Flags, caches_error_draws};
-use crate::world::attention::reading_queue::ReadingAssignment;
-use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
-use crate::world::{Parties, Proposals, World};
+use crate::world::decisions::proposal_state::ProposalState;
+use crate::world::{Attention, Bodies, Decisions, Hearing, MemberTable, Members, Proposals, Run, Slot};
 use folkmoot_base::dice::{Dice, Purpose};
 use folkmoot_base::math;
 use folkmoot_base::units::{GroupId, PartyId, Tick};
@@ -25,7 +25,7 @@ pub(in crate::world) struct JudgementContext<'w> {
     /// The run's dice.
     pub dice: &'w Dice,
     /// Who reads.
-    pub parties: &'w Parties,
+    pub parties: &'w MemberTable,
     /// What is read.
     pub proposals: &'w Proposals,
 }
@@ -38,7 +38,7 @@ impl JudgementContext<'_> {
         if std::mem::replace(&mut readers.drawn[group], true) {
             return;
         }
-        let (lineage, group) = (self.proposals.lineage[proposal.idx()].0, &self.scenario.groups[group]);
+        let (lineage, group) = (self.proposals.lineage()[proposal.idx()].0, &self.scenario.groups[group]);
         let mut stream = self.dice.stream(Purpose::Reading, lineage, group.key, 0);
         for some in reader_batches(group.parties()) {
             let (marks, numbers) = (&mut readers.marks[some.clone()], &mut readers.number[some]);
@@ -65,10 +65,10 @@ impl JudgementContext<'_> {
         if state.readers.has(party, Flags::MAY_ERR) {
             return state.readers.luck[p];
         }
-        if self.parties.judging[p].blur <= 0.0 {
+        if self.parties.judging()[p].blur <= 0.0 {
             return 0.5;
         }
-        let (lineage, id) = (self.proposals.lineage[state.proposal.idx()].0, self.parties.group[p]);
+        let (lineage, id) = (self.proposals.lineage()[state.proposal.idx()].0, self.parties.group()[p]);
         let group = &self.scenario.groups[id.idx()];
         let stream = match &mut state.readers.last_error_stream {
             Some((last, stream)) if *last == id => stream,
@@ -89,10 +89,25 @@ impl JudgementContext<'_> {
     }
 }
 
-impl World<'_> {
+impl Attention {
+    /// Takes a proposal off a party's desk for good.
+    pub fn clear_away(&mut self, decisions: &mut Decisions, party: PartyId, slot: Slot) {
+        decisions.states[slot.idx()].readers.clear_away(&mut self.reading_queue, party, slot);
+    }
+
     /// Lays a proposal before the members of a run who may act: whoever has read it acts today, the others find it on their desk.
-    pub(in crate::world) fn assign_to_readers(&mut self, slot: Slot, group: usize, range: Range<usize>) {
-        let World { states, reading_queue, rng: dice, proposals, parties, finished_reads, .. } = self;
+    pub(super) fn assign_to_readers(
+        &mut self,
+        (run, members): (&Run, &Members),
+        decisions: &mut Decisions,
+        slot: Slot,
+        group: usize,
+        range: Range<usize>,
+    ) {
+        let Decisions { states, proposals, .. } = decisions;
+        let Attention { reading_queue, finished_reads, .. } = self;
+        let dice = &run.rng;
+        let parties = &members.table;
         let state = &mut states[slot.idx()];
         let marks = &state.readers.marks[range.clone()];
         // Two walks without a branch, so that many are looked at once, and another only where it finds somebody.
@@ -104,13 +119,13 @@ impl World<'_> {
         if !have(Flags::MAY_ACT, Flags::READ) {
             return;
         }
-        let minds = JudgementContext { scenario: self.scenario, dice, parties, proposals };
+        let minds = JudgementContext { scenario: run.in_force, dice, parties, proposals };
         minds.draw_for_group(state, group, &mut reading_queue.independent_schedule.bench);
-        let need = proposals.need[state.proposal.idx()];
-        if self.scenario.groups[group].alone {
-            self.schedule_reading(slot, group, range);
+        let need = proposals.need()[state.proposal.idx()];
+        if run.in_force.groups[group].alone {
+            self.schedule_reading(run, decisions, slot, group, range);
         } else {
-            debug_assert!(self.root.shares_attention(GroupId::at(group)), "whoever is asked to read has a desk");
+            debug_assert!(run.day_zero.shares_attention(GroupId::at(group)), "whoever is asked to read has a desk");
             let paper = ReadingAssignment { slot, proposal: state.proposal, salience: state.salience };
             for p in range {
                 if state.readers.marks[p].any(Flags::MAY_ACT) && !state.readers.marks[p].any(Flags::READ) {
@@ -122,8 +137,10 @@ impl World<'_> {
     }
 
     /// Nobody reads for this stage any more from `morning` on, nor acts in it.
-    pub(in crate::world) fn stop_reading(&mut self, slot: Slot, morning: Tick) {
-        let World { seats, states, reading_queue, .. } = self;
+    pub(super) fn stop_reading(&mut self, bodies: &Bodies, decisions: &mut Decisions, slot: Slot, morning: Tick) {
+        let seats = &bodies.seats;
+        let states = &mut decisions.states;
+        let reading_queue = &mut self.reading_queue;
         let state = &mut states[slot.idx()];
         let Some(body) = state.audience else { return };
         state.stage_state.stopped = morning;
@@ -137,22 +154,23 @@ impl World<'_> {
     }
 
     /// An objection, or what somebody tells of it, makes a proposal conspicuous to those who have not read it.
-    pub(in crate::world) fn raise_salience(&mut self, slot: Slot) {
-        let scenario = self.scenario;
-        let state = &self.states[slot.idx()];
+    pub fn raise_salience(&mut self, run: &Run, bodies: &Bodies, decisions: &mut Decisions, slot: Slot) {
+        let scenario = run.in_force;
+        let state = &decisions.states[slot.idx()];
         let Some(body) = state.audience else { return };
         if state.salience > 1.0 || scenario.value.alarm.0 <= 1.0 {
             return;
         }
         let paper = ReadingAssignment { slot, proposal: state.proposal, salience: scenario.value.alarm.0 };
-        for at in 0..self.seats.runs(body).len() {
-            let run = &self.seats.runs(body)[at];
-            let (group, range) = (run.group, run.parties());
+        for at in 0..bodies.seats.runs(body).len() {
+            let seat_run = &bodies.seats.runs(body)[at];
+            let (group, range) = (seat_run.group, seat_run.parties());
             if scenario.groups[group].alone {
-                self.speed_up_reading(slot, group, range);
+                self.speed_up_reading(run, decisions, slot, group, range);
                 continue;
             }
-            let World { states, reading_queue, .. } = self;
+            let states = &mut decisions.states;
+            let reading_queue = &mut self.reading_queue;
             let readers = &mut states[slot.idx()].readers;
             for party in range.map(PartyId::at) {
                 if readers.has(party, Flags::QUEUED) {
@@ -161,13 +179,16 @@ impl World<'_> {
                 }
             }
         }
-        self.states[slot.idx()].salience = paper.salience;
+        decisions.states[slot.idx()].salience = paper.salience;
     }
 
     /// Reading of the day by those who share their attention, outside meetings.
-    pub(crate) fn read_from_desks(&mut self) {
-        let World { reading_queue, states, finished_reads, events, rng: dice, parties, proposals, .. } = self;
-        let minds = JudgementContext { scenario: self.scenario, dice, parties, proposals };
+    pub fn read_from_desks(&mut self, run: &Run, events: &mut Vec<Event>, members: &Members, decisions: &mut Decisions) {
+        let Attention { reading_queue, finished_reads, .. } = self;
+        let Decisions { states, proposals, .. } = decisions;
+        let dice = &run.rng;
+        let parties = &members.table;
+        let minds = JudgementContext { scenario: run.in_force, dice, parties, proposals };
         reading_queue.read_for_one_tick(|party, slot| {
             let state = &mut states[slot.idx()];
             state.readers.marks[party.idx()].clear(Flags::QUEUED);
@@ -177,5 +198,42 @@ impl World<'_> {
                 finished_reads.push((party, slot));
             }
         });
+    }
+
+    /// The judges of a hearing read its proposal, at the expense of the days that follow.
+    pub fn read_for_hearing(
+        &mut self,
+        run: &Run,
+        events: &mut Vec<Event>,
+        members: &Members,
+        decisions: &mut Decisions,
+        hearing: Hearing,
+    ) {
+        let Decisions { objections, states, proposals, .. } = decisions;
+        let Attention { reading_queue, finished_reads, .. } = self;
+        let dice = &run.rng;
+        let parties = &members.table;
+        let minds = JudgementContext { scenario: run.in_force, dice, parties, proposals };
+        let (_, slot, judges) = objections.hearing(&hearing);
+        let state = &mut states[slot.idx()];
+        for &party in judges {
+            if minds.read(state, party) {
+                events.push(Event::Read(party, state.proposal));
+                state.readers.clear_away(reading_queue, party, slot);
+                reading_queue.charge_attention(party, proposals.need()[state.proposal.idx()]);
+                if state.readers.has(party, Flags::MAY_ACT) {
+                    finished_reads.push((party, slot));
+                }
+            }
+        }
+    }
+
+    pub fn limit_reading_to_arrived(&mut self, run: &Run, members: &Members) {
+        self.reading_queue.limit_to(run.day_zero.groups.iter().enumerate().map(|(at, group)| members.roster.arrived(at, group)));
+    }
+
+    /// Forgets who finished reading yesterday.
+    pub fn forget_finished_reads(&mut self) {
+        self.finished_reads.clear();
     }
 }

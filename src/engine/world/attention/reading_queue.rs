@@ -12,9 +12,9 @@
 //! What is left of a tick after an item is finished goes to the others in the same tick, solved exactly, in order of
 //! completion, ties by proposal. An independent reader gives every item the full rate: see `read_schedule`.
 
+use super::read_schedule::ReadSchedule;
 use crate::reuse::ReusableBuffer;
-use crate::world::attention::read_schedule::ReadSchedule;
-use crate::world::decisions::slot::Slot;
+use crate::world::Slot;
 use folkmoot_base::units::{PartyId, ProposalId};
 use std::ops::Range;
 

@@ -66,18 +66,18 @@ impl<'s> SideBySide<'s> {
         let mut chance = Dice::new(seed, 0).stream(Purpose::Attention, Key::NONE, Key::NONE, 0);
         let mut world = World::empty(scenario, seed);
         world.restart(seed);
-        world.reading_queue.clear();
+        world.attention.reading_queue.clear();
         let mut readers = Vec::new();
-        for (p, group) in world.parties.group.iter().enumerate() {
+        for (p, group) in world.members.table.group().iter().enumerate() {
             let rate = (2.0 * chance.uniform() * chance.uniform() - 0.02).max(0.0);
             let alone = scenario.groups[group.idx()].alone;
-            world.reading_queue.add_reader(rate, !alone);
+            world.attention.reading_queue.add_reader(rate, !alone);
             readers.push(Reader { party: PartyId::at(p), rate, alone, debt: 0.0, needs: Vec::new() });
         }
         let plans = scenario.sources.iter().position(|source| scenario.kinds[source.kind.idx()].name == "strategy");
         let plans = SourceId::at(plans.expect("the core makes plans"));
-        let body = world.seats.row(world.seats.row_of(plans, VOTE)).body.expect("stakeholders vote");
-        readers.retain(|reader| world.seats.members(body).any(|member| member == reader.party));
+        let body = world.bodies.seats.row(world.bodies.seats.row_of(plans, VOTE)).body.expect("stakeholders vote");
+        readers.retain(|reader| world.bodies.seats.members(body).any(|member| member == reader.party));
         SideBySide { world, plans, readers, topics: Vec::new(), chance }
     }
 
@@ -88,17 +88,17 @@ impl<'s> SideBySide<'s> {
             self.submit();
         }
         let SideBySide { world, topics, chance, .. } = self;
-        for slot in world.open_proposals.open().to_vec() {
-            let proposal = world.states[slot.idx()].proposal;
+        for slot in world.decisions.open_proposals.open().to_vec() {
+            let proposal = world.decisions.states[slot.idx()].proposal;
             let topic = &mut topics[proposal.idx()];
-            if topic.open && (world.stage_state(slot).closes <= world.now || chance.uniform() < 0.1) {
+            if topic.open && (world.decisions.stage_state(slot).closes <= world.run.now || chance.uniform() < 0.1) {
                 topic.open = false;
-                world.stop_proposal_reading(slot, world.now);
+                world.attention.stop_proposal_reading(&world.bodies, &mut world.decisions, slot, world.run.now);
                 if chance.uniform() < 0.5 {
                     world.finalize_proposal(proposal, Outcome::Lapsed);
                     continue;
                 }
-                world.save_reading_progress(slot);
+                world.attention.save_reading_progress(&world.run, &world.bodies, &mut world.decisions, slot);
             }
             if !topic.open && chance.uniform() < 0.5 {
                 topic.open = true;
@@ -109,9 +109,9 @@ impl<'s> SideBySide<'s> {
 
     fn submit(&mut self) {
         let SideBySide { world, plans, readers, topics, chance } = self;
-        let (source, arrival_number) = (&world.scenario.sources[plans.idx()], topics.len() as u32);
+        let (source, arrival_number) = (&world.run.in_force.sources[plans.idx()], topics.len() as u32);
         let lineage = Lineage::of(source.key, arrival_number);
-        let proposer = world.seats.members(source.body).next().expect("the core has members");
+        let proposer = world.bodies.seats.members(source.body).next().expect("the core has members");
         let idea = Idea {
             motion: None,
             source: *plans,
@@ -128,19 +128,24 @@ impl<'s> SideBySide<'s> {
         };
         world.submit_proposal(&idea, Money(0), false);
         let mean_need = 0.1 + 2.0 * chance.uniform();
-        world.proposals.need[topics.len()] = mean_need;
+        world.decisions.proposals.set_need(ProposalId::at(topics.len()), mean_need);
         topics.push(Topic { open: false, salience: 1.0 });
         for reader in readers {
-            let group = &world.scenario.groups[world.parties.group[reader.party.idx()].idx()];
-            let luck = world.rng.uniform(Purpose::Reading, lineage.0, group.key, group.place_of(reader.party).into());
+            let group = &world.run.in_force.groups[world.members.table.group()[reader.party.idx()].idx()];
+            let luck = world.run.rng.uniform(Purpose::Reading, lineage.0, group.key, group.place_of(reader.party).into());
             reader.needs.push(-mean_need * math::ln(luck));
         }
     }
 
     /// Who finishes what today: in the world, and in the reference.
     fn read(&mut self) -> [Vec<(PartyId, ProposalId)>; 2] {
-        self.world.read_from_desks();
-        self.world.read_independently();
+        self.world.attention.read_from_desks(
+            &self.world.run,
+            &mut self.world.events,
+            &self.world.members,
+            &mut self.world.decisions,
+        );
+        self.world.attention.read_independently(&self.world.run, &mut self.world.events, &mut self.world.decisions);
         let read = |event: &Event| if let Event::Read(party, proposal) = *event { Some((party, proposal)) } else { None };
         let (mut fast, mut slow): (Vec<_>, _) = (self.world.events.iter().filter_map(read).collect(), Vec::new());
         self.readers.iter_mut().for_each(|reader| reader.read(&self.topics, &mut slow));
@@ -153,17 +158,17 @@ impl<'s> SideBySide<'s> {
     fn evening(&mut self) {
         let SideBySide { world, readers, topics, chance, .. } = self;
         for (at, topic) in topics.iter_mut().enumerate().filter(|(_, topic)| topic.open && chance.uniform() < 0.1) {
-            topic.salience = world.scenario.value.alarm.0;
-            world.raise_salience(world.proposals.slot[at]);
+            topic.salience = world.run.in_force.value.alarm.0;
+            world.attention.raise_salience(&world.run, &world.bodies, &mut world.decisions, world.decisions.proposals.slot()[at]);
         }
         for reader in readers {
             if chance.uniform() < 0.1 {
                 let items = 3.0 * reader.rate * chance.uniform();
                 reader.debt += items;
-                world.reading_queue.charge_attention(reader.party, items);
+                world.attention.reading_queue.charge_attention(reader.party, items);
             }
         }
-        world.release_decided_slots();
+        world.decisions.release_decided_slots(&world.bodies);
         world.end_tick();
     }
 }
@@ -181,7 +186,7 @@ fn everybody_finishes_what_it_would_if_it_read_every_day() {
             both.morning();
             let [fast, slow] = both.read();
             assert_eq!(fast, slow, "seed {seed}, day {day}");
-            fast.iter().for_each(|(party, _)| n_read[usize::from(!both.world.reading_queue.has_desk(*party))] += 1);
+            fast.iter().for_each(|(party, _)| n_read[usize::from(!both.world.attention.reading_queue.has_desk(*party))] += 1);
             both.evening();
         }
     }

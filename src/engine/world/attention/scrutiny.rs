@@ -2,16 +2,12 @@
 //!
 //! Of the stakes the square root is taken: with attention in proportion to them, turnout in a token vote went from 5 to 28 %.
 
+use super::readers::Flags;
+use super::reading_queue::ReadingAssignment;
+use crate::behaviour;
 use crate::scenario::{Pays, Scenario, Source, Wallet};
-use crate::world::World;
-use crate::world::attention::readers::Flags;
-use crate::world::attention::reading_queue::ReadingAssignment;
-use crate::world::decisions::slot::Slot;
-use folkmoot_base::math;
+use crate::world::{Attention, Decisions, Finance, Members, Run, Slot};
 use folkmoot_base::units::{BodyId, Money, PartyId, share_of};
-
-/// Stakes above this share strain the funds no further; it keeps the strain finite.
-const MAX_STRAINING_STAKES: f64 = 0.999;
 
 /// How far members look ahead to the top-ups of a wallet; assumed.
 const DAYS_OF_FORESIGHT: f64 = 366.0;
@@ -37,87 +33,54 @@ impl Scrutiny {
 }
 
 /// Returns a proposal's urgency, which is 1 for routine business.
-pub(in crate::world) fn urgency(rules: &Scenario, stakes: f64, distrust: f64) -> f64 {
-    let for_stakes = math::sqrt(stakes / rules.organisation.vigilance.materiality.value()).max(1.0);
-    let for_distrust = 1.0 + (rules.value.alarm.0.max(1.0) - 1.0) * distrust;
-    for_stakes * for_distrust
+pub(in crate::world) fn urgency_under(rules: &Scenario, stakes: f64, distrust: f64) -> f64 {
+    behaviour::attention::urgency(stakes, rules.organisation.vigilance.materiality.value(), rules.value.alarm.0, distrust)
 }
 
 /// Returns what readers hold against a request for this share of the money, in units of merit.
-pub(in crate::world) fn strain(rules: &Scenario, stakes: f64) -> f64 {
-    let law = &rules.organisation.vigilance;
-    let shrinkage = (1.0 - law.materiality.value()) / (1.0 - stakes.min(MAX_STRAINING_STAKES));
-    if shrinkage > 1.0 { law.prudence.0 * math::ln(shrinkage) } else { 0.0 }
+pub(in crate::world) fn strain_under(rules: &Scenario, stakes: f64) -> f64 {
+    let vigilance = &rules.organisation.vigilance;
+    behaviour::judgement::strain(stakes, vigilance.materiality.value(), vigilance.prudence.0)
 }
 
-impl World<'_> {
-    /// Returns how members meet a request of this party today.
-    pub(in crate::world) fn scrutiny(&self, source: &Source, cost: Money, proposer: PartyId) -> Scrutiny {
-        let asks = self.treasury.is_limited() && source.pays != Pays::Nothing;
-        let share = |of: Money| if asks { share_of(cost.major(), of.major()).map_or(1.0, |share| share.min(1.0)) } else { 0.0 };
-        let at_hand = self.treasury.at_hand();
-        let (wallet, outside) = (self.scenario.wallet_of(source), at_hand - self.treasury.in_wallets());
-        let payer = wallet.map_or(outside, |body| self.treasury.wallet_of(body));
-        let to_come = wallet.map_or(Money(0), |body| self.yearly_top_ups(body).min(outside));
-        let payer_stakes = share(payer);
-        // Money for a wallet or a budget stays in the organisation: it strains the funds when a later proposal spends it.
-        let spends = cost > Money(0) && source.pays != Pays::Budgets;
-        Scrutiny {
-            stakes: share(at_hand),
-            payer_stakes,
-            need: 1.0 / urgency(self.scenario, payer_stakes, self.parties.distrust[proposer.idx()]),
-            strain: if spends { strain(self.scenario, share(payer + to_come)) } else { 0.0 },
-        }
-    }
-
-    /// Returns the most that a body's wallet is topped up with in a year.
-    fn yearly_top_ups(&self, body: BodyId) -> Money {
-        let Some(Wallet { amount, every: Some(every) }) = self.scenario.bodies[body.idx()].wallet else { return Money(0) };
-        let clock = self.scenario.clock;
-        Money(amount.0.saturating_mul((DAYS_OF_FORESIGHT / clock.days(every.ticks(clock))) as u64))
-    }
-
-    /// The morning, before anybody reads: open requests are weighed again if money, rules or trust have changed.
-    #[inline]
-    pub(crate) fn reweigh_open_proposals(&mut self) {
-        let state = Some((self.treasury.revision(), self.version));
-        if std::mem::replace(&mut self.concerns.weighed_by, state) != state {
-            for at in 0..self.open_proposals.open().len() {
-                self.reweigh(self.open_proposals.open()[at]);
-            }
-        }
-    }
-
+impl Attention {
     #[inline(never)]
-    fn reweigh(&mut self, slot: Slot) {
-        let proposal = self.states[slot.idx()].proposal;
+    pub fn reweigh(&mut self, run: &Run, members: &Members, decisions: &mut Decisions, finance: &Finance, slot: Slot) {
+        let proposal = decisions.states[slot.idx()].proposal;
         let at = proposal.idx();
-        if self.proposals.subject[at].is_some() {
+        if decisions.proposals.subject()[at].is_some() {
             return;
         }
-        let today = self.scrutiny(self.source_of(proposal), self.proposals.cost[at], self.proposals.proposer[at]);
-        let table = &mut self.proposals;
-        (table.stakes[at], table.payer_stakes[at], table.strain[at]) = (today.stakes, today.payer_stakes, today.strain);
-        let need = today.need / table.interest[at];
-        let factor = need / table.need[at];
+        let today = scrutiny(
+            run,
+            members,
+            finance,
+            decisions.source_of(run, proposal),
+            decisions.proposals.cost()[at],
+            decisions.proposals.proposer()[at],
+        );
+        decisions.proposals.set_stakes(proposal, &today);
+        let need = today.need / decisions.proposals.interest()[at];
+        let factor = need / decisions.proposals.need()[at];
         if factor > NOTICEABLE_URGENCY_FACTOR || factor * NOTICEABLE_URGENCY_FACTOR < 1.0 {
-            self.rescale_reading(slot, factor);
-            self.proposals.need[at] = need;
+            self.rescale_reading(run, decisions, slot, factor);
+            decisions.proposals.set_need(proposal, need);
         }
     }
 
     /// Multiplies the attention that members still need for a proposal by `factor`.
-    fn rescale_reading(&mut self, slot: Slot, factor: f64) {
-        for (at, group) in self.scenario.groups.iter().enumerate() {
-            let state = &self.states[slot.idx()];
+    fn rescale_reading(&mut self, run: &Run, decisions: &mut Decisions, slot: Slot, factor: f64) {
+        for (at, group) in run.in_force.groups.iter().enumerate() {
+            let state = &decisions.states[slot.idx()];
             if !state.readers.drawn[at] {
                 continue;
             }
             let paper = ReadingAssignment { slot, proposal: state.proposal, salience: state.salience };
-            if group.alone && state.stage_state.live && state.stage_state.stopped > self.now {
-                self.reschedule_reading(slot, (at, group.parties()), self.now, |left| left * factor);
+            if group.alone && state.stage_state.live && state.stage_state.stopped > run.now {
+                self.reschedule_reading(run, decisions, (slot, at, group.parties()), run.now, |left| left * factor);
             }
-            let World { states, reading_queue, .. } = self;
+            let states = &mut decisions.states;
+            let reading_queue = &mut self.reading_queue;
             let readers = &mut states[slot.idx()].readers;
             for party in group.parties().map(PartyId::at) {
                 let is_queued = readers.has(party, Flags::QUEUED);
@@ -132,4 +95,37 @@ impl World<'_> {
             }
         }
     }
+}
+
+/// Returns how members meet a request of this party today.
+pub(in crate::world) fn scrutiny(
+    run: &Run,
+    members: &Members,
+    finance: &Finance,
+    source: &Source,
+    cost: Money,
+    proposer: PartyId,
+) -> Scrutiny {
+    let asks = finance.treasury.is_limited() && source.pays != Pays::Nothing;
+    let share = |of: Money| if asks { share_of(cost.major(), of.major()).map_or(1.0, |share| share.min(1.0)) } else { 0.0 };
+    let at_hand = finance.treasury.at_hand();
+    let (wallet, outside) = (run.in_force.wallet_of(source), at_hand - finance.treasury.in_wallets());
+    let payer = wallet.map_or(outside, |body| finance.treasury.wallet_of(body));
+    let to_come = wallet.map_or(Money(0), |body| yearly_top_ups(run, body).min(outside));
+    let payer_stakes = share(payer);
+    // Money for a wallet or a budget stays in the organisation: it strains the funds when a later proposal spends it.
+    let spends = cost > Money(0) && source.pays != Pays::Budgets;
+    Scrutiny {
+        stakes: share(at_hand),
+        payer_stakes,
+        need: 1.0 / urgency_under(run.in_force, payer_stakes, members.table.distrust()[proposer.idx()]),
+        strain: if spends { strain_under(run.in_force, share(payer + to_come)) } else { 0.0 },
+    }
+}
+
+/// Returns the most that a body's wallet is topped up with in a year.
+fn yearly_top_ups(run: &Run, body: BodyId) -> Money {
+    let Some(Wallet { amount, every: Some(every) }) = run.in_force.bodies[body.idx()].wallet else { return Money(0) };
+    let clock = run.in_force.clock;
+    Money(amount.0.saturating_mul((DAYS_OF_FORESIGHT / clock.days(every.ticks(clock))) as u64))
 }

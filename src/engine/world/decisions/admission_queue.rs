@@ -1,8 +1,8 @@
 //! The admission queue: proposals that wait until their proposer may submit another, or a window opens. The wait counts as delay.
 
-use crate::event::{Event, Outcome};
+use crate::event::Event;
 use crate::reuse::reusable;
-use crate::world::World;
+use crate::world::{Attack, Bodies, Decisions, Members, Run};
 use folkmoot_base::rules::admission::Applicant;
 use folkmoot_base::rules::route::{self, Step};
 use folkmoot_base::units::{KindId, PartyId, ProposalId};
@@ -17,126 +17,129 @@ pub(in crate::world) struct AdmissionQueue {
 
 reusable!(AdmissionQueue: waiting, applicants);
 
-impl World<'_> {
-    /// A new proposal enters its route, or waits; one that is too large is rejected.
-    pub(in crate::world) fn admit_or_enqueue(&mut self, proposal: ProposalId) {
-        if let Some(control) = self.exceeded_request_limit(self.source_of(proposal), self.proposals.cost[proposal.idx()]) {
-            self.events.push(Event::OverLimit(proposal, control));
-            // The limit overrules its proposers: they have decided nothing for themselves.
-            self.proposals.local[proposal.idx()] = false;
-            self.finalize_proposal(proposal, Outcome::Rejected);
-        } else if !self.try_admit_proposal(proposal) {
+impl<'s> Decisions<'s> {
+    /// A new proposal enters its route, or waits.
+    pub fn admit_or_enqueue(
+        &mut self,
+        run: &Run<'s>,
+        events: &mut Vec<Event>,
+        members: &Members,
+        bodies: &Bodies,
+        proposal: ProposalId,
+    ) {
+        if !self.try_admit_proposal(run, events, members, bodies, proposal) {
             self.admission_queue.waiting.push(proposal);
-            self.events.extend(
-                self.next_window(self.kind_of(proposal))
-                    .filter(|_| !self.is_urgent(proposal))
+            events.extend(
+                next_window(run, self.kind_of(run, proposal))
+                    .filter(|_| !self.is_urgent(run, proposal))
                     .map(|opens| Event::AwaitsWindow(proposal, opens)),
             );
         }
     }
 
     /// The morning: what has waited enters, the oldest first, as far as there is room.
-    pub(crate) fn admit_waiting(&mut self) {
+    pub fn admit_waiting(&mut self, run: &Run<'s>, events: &mut Vec<Event>, members: &Members, bodies: &Bodies) {
         if self.admission_queue.waiting.is_empty() {
             return;
         }
         let mut waiting = std::mem::take(&mut self.admission_queue.waiting);
-        waiting.retain(|proposal| !self.try_admit_proposal(*proposal));
+        waiting.retain(|proposal| !self.try_admit_proposal(run, events, members, bodies, *proposal));
         self.admission_queue.waiting = waiting;
     }
 
     /// Whether a party has room for another request today.
-    pub(in crate::world) fn can_admit(&self, kind: KindId, party: PartyId) -> bool {
-        let applicant = self.admission_queue.applicants.get(self.applicant_idx(kind, party)).copied().unwrap_or_default();
-        self.scenario.kinds[kind.idx()].admission.has_room(applicant, self.now)
-    }
-
-    /// Whether enough tokens stand behind a request: the insiders put theirs together, and for honest work any one holder stands in.
-    pub(crate) fn has_token_backing(&self, kind: KindId, is_adversary: bool) -> bool {
-        self.scenario.kinds[kind.idx()].admission.holding.is_none_or(|least| {
-            let mut held = self.parties.on_side(is_adversary).map(|p| self.parties.tokens[p].0);
-            if is_adversary { held.sum::<u64>() >= least.0 } else { held.any(|tokens| tokens >= least.0) }
-        })
-    }
-
-    /// Whether a party may ask no more, since a theft of its own has come out.
-    pub(in crate::world) fn is_barred(&self, kind: KindId, party: PartyId) -> bool {
-        self.scenario.kinds[kind.idx()].admission.bars_thieves && self.adversary.is_exposed(party)
+    pub fn can_admit(&self, run: &Run, kind: KindId, party: PartyId) -> bool {
+        let applicant = self.admission_queue.applicants.get(applicant_idx(run, kind, party)).copied().unwrap_or_default();
+        run.in_force.kinds[kind.idx()].admission.has_room(applicant, run.now)
     }
 
     /// Whether a proposal that has passed is void, since it could not be made any more.
-    pub(in crate::world) fn is_proposal_void(&self, proposal: ProposalId) -> bool {
-        let (kind, at) = (self.kind_of(proposal), proposal.idx());
-        let is_barred = self.proposals.subject[at].is_none() && self.is_barred(kind, self.proposals.proposer[at]);
-        is_barred || !self.has_token_backing(kind, self.proposals.adversary[at])
+    pub fn is_proposal_void(&self, run: &Run, members: &Members, attack: &Attack, proposal: ProposalId) -> bool {
+        let (kind, at) = (self.kind_of(run, proposal), proposal.idx());
+        let is_barred = self.proposals.subject[at].is_none() && attack.is_barred(run, kind, self.proposals.proposer[at]);
+        is_barred || !members.has_token_backing(run, kind, self.proposals.adversary[at])
     }
 
     /// A proposal has left its route.
-    pub(in crate::world) fn release_admission(&mut self, proposal: ProposalId, is_stopped: bool) {
-        let now = self.now;
+    pub(super) fn release_admission(&mut self, run: &Run, proposal: ProposalId, is_stopped: bool) {
+        let now = run.now;
         if !self.states[self.proposals.slot[proposal.idx()].idx()].is_admitted {
             self.admission_queue.waiting.retain(|waiting| *waiting != proposal);
-        } else if let Some(applicant) = self.applicant(proposal) {
+        } else if let Some(applicant) = self.applicant(run, proposal) {
             applicant.n_open -= 1;
             applicant.last_stopped = if is_stopped { Some(now) } else { applicant.last_stopped };
         }
     }
 
-    /// Returns the tick on which a kind's next window opens; `None` if proposals can enter its route today.
-    fn next_window(&self, kind: KindId) -> Option<u32> {
-        let opens = self.scenario.kinds[kind.idx()].windows.as_ref()?.next(self.now.0.into());
-        Some(u32::try_from(opens).unwrap_or(u32::MAX)).filter(|opens| *opens > self.now.0)
-    }
-
-    fn try_admit_proposal(&mut self, proposal: ProposalId) -> bool {
-        let kind = self.kind_of(proposal);
-        if !self.can_admit(kind, self.proposals.proposer[proposal.idx()])
-            || self.next_window(kind).is_some() && !self.is_urgent(proposal)
+    fn try_admit_proposal(
+        &mut self,
+        run: &Run<'s>,
+        events: &mut Vec<Event>,
+        members: &Members,
+        bodies: &Bodies,
+        proposal: ProposalId,
+    ) -> bool {
+        let kind = self.kind_of(run, proposal);
+        if !self.can_admit(run, kind, self.proposals.proposer[proposal.idx()])
+            || next_window(run, kind).is_some() && !self.is_urgent(run, proposal)
         {
             return false;
         }
-        if let Some(applicant) = self.applicant(proposal) {
+        if let Some(applicant) = self.applicant(run, proposal) {
             applicant.n_open += 1;
         }
         self.states[self.proposals.slot[proposal.idx()].idx()].is_admitted = true;
-        self.enter_route(proposal);
+        self.enter_route(run, events, members, bodies, proposal);
         true
     }
 
     /// A proposal begins the route that is in force this morning.
-    pub(super) fn enter_route(&mut self, proposal: ProposalId) {
-        self.proposals.version[proposal.idx()] = self.root.route_version(self.version, self.kind_of(proposal));
-        self.routes[self.proposals.slot[proposal.idx()].idx()] = self.route_of(proposal);
-        let first = route::begin(self.route_of(proposal), self.proposals.cost[proposal.idx()]);
-        match self.skip_stages(proposal, first) {
-            Step::Enter(stage) => self.stage_queues.join(proposal, stage, self.now),
+    pub(super) fn enter_route(
+        &mut self,
+        run: &Run<'s>,
+        events: &mut Vec<Event>,
+        members: &Members,
+        bodies: &Bodies,
+        proposal: ProposalId,
+    ) {
+        self.proposals.version[proposal.idx()] = run.day_zero.route_version(run.version, self.kind_of(run, proposal));
+        self.routes[self.proposals.slot[proposal.idx()].idx()] = self.route_of(run, proposal);
+        let first = route::begin(self.route_of(run, proposal), self.proposals.cost[proposal.idx()]);
+        match self.skip_stages(run, events, (members, bodies), proposal, first) {
+            Step::Enter(stage) => self.stage_queues.join(proposal, stage, run.now),
             _ => self.open_proposals.accept(proposal),
         }
     }
 
     /// `None` where nobody counts.
-    fn applicant(&mut self, proposal: ProposalId) -> Option<&mut Applicant> {
-        let kind = self.kind_of(proposal);
+    fn applicant(&mut self, run: &Run, proposal: ProposalId) -> Option<&mut Applicant> {
+        let kind = self.kind_of(run, proposal);
         // A change may bring in a limit while proposals are open, so they are counted from the start.
-        (self.evolves || self.scenario.kinds[kind.idx()].admission.is_paced()).then(|| {
-            let idx = self.applicant_idx(kind, self.proposals.proposer[proposal.idx()]);
-            self.admission_queue.applicants.resize(self.scenario.kinds.len() * self.parties.group.len(), Applicant::default());
+        (run.evolves || run.in_force.kinds[kind.idx()].admission.is_paced()).then(|| {
+            let idx = applicant_idx(run, kind, self.proposals.proposer[proposal.idx()]);
+            self.admission_queue.applicants.resize(run.in_force.kinds.len() * run.n_rows, Applicant::default());
             &mut self.admission_queue.applicants[idx]
         })
     }
 
     /// A member moves to another row with its proposals, open and past.
-    pub(in crate::world) fn transfer_proposals(&mut self, from: PartyId, to: PartyId) {
+    pub fn transfer_proposals(&mut self, run: &Run, from: PartyId, to: PartyId) {
         self.proposals.proposer.iter_mut().filter(|proposer| **proposer == from).for_each(|proposer| *proposer = to);
-        for kind in (0..self.scenario.kinds.len()).map(KindId::at) {
-            let (from, to) = (self.applicant_idx(kind, from), self.applicant_idx(kind, to));
+        for kind in (0..run.in_force.kinds.len()).map(KindId::at) {
+            let (from, to) = (applicant_idx(run, kind, from), applicant_idx(run, kind, to));
             if !self.admission_queue.applicants.is_empty() {
                 self.admission_queue.applicants.swap(from, to);
             }
         }
     }
+}
 
-    fn applicant_idx(&self, kind: KindId, party: PartyId) -> usize {
-        kind.idx() * self.parties.group.len() + party.idx()
-    }
+/// Returns the tick on which a kind's next window opens; `None` if proposals can enter its route today.
+fn next_window(run: &Run, kind: KindId) -> Option<u32> {
+    let opens = run.in_force.kinds[kind.idx()].windows.as_ref()?.next(run.now.0.into());
+    Some(u32::try_from(opens).unwrap_or(u32::MAX)).filter(|opens| *opens > run.now.0)
+}
+
+fn applicant_idx(run: &Run, kind: KindId, party: PartyId) -> usize {
+    kind.idx() * run.n_rows + party.idx()
 }

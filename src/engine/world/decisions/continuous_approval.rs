@@ -1,9 +1,8 @@
 //! Continuous approval: the incumbent proposal of each kind, and who still approves of it.
 
 use crate::reuse::ReusableBuffer;
-use crate::world::World;
 use crate::world::attention::readers::StageAction;
-use crate::world::decisions::slot::Slot;
+use crate::world::{Decisions, Slot};
 use folkmoot_base::units::{PartyId, Weight};
 
 /// The last proposal of a kind that was lifted in a stage: its approval, and whose that is.
@@ -52,11 +51,11 @@ impl Incumbents {
     }
 }
 
-impl World<'_> {
+impl Decisions<'_> {
     /// A proposal takes the place of what was in force.
-    pub(in crate::world) fn replace_incumbent(&mut self, slot: Slot) {
+    pub fn replace_incumbent(&mut self, slot: Slot) {
         let state = &self.states[slot.idx()];
-        let row = self.kind_stage_row(state.proposal, state.stage_state.stage);
+        let row = state.stage_state.shared_row;
         let there = &mut self.incumbents.by_stage[row];
         there.approval_weight = state.stage_state.count.yes.weight;
         there.supporters.clear();

@@ -1,7 +1,7 @@
 //! The tally of a stage as it would be if some members had acted differently.
 
+use super::proposal_state::ProposalState;
 use crate::world::attention::readers::StageAction;
-use crate::world::decisions::proposal_state::ProposalState;
 use folkmoot_base::rules::{Count, GroupFacts, Side};
 
 /// What is left of a stage's facts without some of those who acted.

@@ -1,9 +1,10 @@
 //! Closes funding rounds, deciding their proposals together.
 
+use super::proposal_state::ProposalState;
+use crate::event::Event;
 use crate::scenario::Scenario;
-use crate::world::World;
 use crate::world::attention::readers::StageAction;
-use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
+use crate::world::{Bodies, Decisions, Finance, Members, Run, Slot};
 use folkmoot_base::rules::choice::{Choice, Slate};
 use folkmoot_base::rules::round::{Request, Table};
 use folkmoot_base::rules::{Mechanism, Round, Rule};
@@ -19,7 +20,7 @@ pub(in crate::world) struct Rounds {
     /// What rounds have chosen this morning: it is committed in the evening only, and the next round must not count on it.
     promised_money: Money,
     promised_at: Tick,
-    /// See [`World::joint_swings`].
+    /// See [`Decisions::joint_swings`].
     swings: Vec<(GroupId, ProposalId)>,
 }
 
@@ -39,34 +40,41 @@ impl Rounds {
     }
 }
 
-impl World<'_> {
+impl Decisions<'_> {
     /// Returns the proposals that a funding round or a joint ballot decided in the last tick, each with every group without whose
     /// ballots it would have been decided the other way.
-    pub(crate) fn joint_swings(&self) -> &[(GroupId, ProposalId)] {
-        self.rounds.as_ref().filter(|rounds| rounds.promised_at.0 + 1 == self.now.0).map_or(&[], |rounds| &rounds.swings)
+    pub fn joint_swings(&self, run: &Run) -> &[(GroupId, ProposalId)] {
+        self.rounds.as_ref().filter(|rounds| rounds.promised_at.0 + 1 == run.now.0).map_or(&[], |rounds| &rounds.swings)
     }
 
     /// Decides the rounds that end this morning: each stage of each route is a round of its own. Whether a proposal is
     /// chosen is told to its rule, which has its word on it like any other.
-    pub(in crate::world) fn close_funding_rounds(&mut self) {
+    pub fn close_funding_rounds(
+        &mut self,
+        run: &Run,
+        events: &mut Vec<Event>,
+        members: &Members,
+        bodies: &Bodies,
+        finance: &Finance,
+    ) {
         let Some(mut rounds) = self.rounds.take() else { return };
-        if std::mem::replace(&mut rounds.promised_at, self.now) != self.now {
+        if std::mem::replace(&mut rounds.promised_at, run.now) != run.now {
             rounds.promised_money = Money(0);
             rounds.swings.clear();
         }
-        let root = self.root;
+        let root = run.day_zero;
         let kinds =
             root.all_versions().flat_map(|(version, _, rules)| (0..).map(move |kind| (version, KindId(kind))).zip(&rules.kinds));
         for (route, of) in kinds.filter(|((version, kind), _)| root.route_version(*version, *kind) == *version) {
             for (stage, rule) in (0_u8..).zip(&of.route) {
                 if let Mechanism::Round(rule) = &rule.mechanism {
-                    if self.gather_waiting_proposals(rule, (route, stage), &mut rounds.waiting_proposals) {
-                        self.allocate_round_funds(rule, &mut rounds);
+                    if self.gather_waiting_proposals(run, rule, (route, stage), &mut rounds.waiting_proposals) {
+                        self.allocate_round_funds(run, finance, rule, &mut rounds);
                     }
                 } else if let Mechanism::Choice(rule) = &rule.mechanism
-                    && self.gather_waiting_proposals(rule, (route, stage), &mut rounds.waiting_proposals)
+                    && self.gather_waiting_proposals(run, rule, (route, stage), &mut rounds.waiting_proposals)
                 {
-                    self.choose_per_body(rule, &mut rounds);
+                    self.choose_per_body(run, events, (members, bodies), rule, &mut rounds);
                 }
             }
         }
@@ -76,6 +84,7 @@ impl World<'_> {
     /// Finds those who have waited in a stage for this morning, the oldest first; `false` if there are none.
     fn gather_waiting_proposals(
         &self,
+        run: &Run,
         rule: &dyn Rule,
         (route, stage): ((VersionId, KindId), u8),
         waiting: &mut Vec<Slot>,
@@ -84,24 +93,31 @@ impl World<'_> {
         waiting.extend(self.open_proposals.open().iter().copied().filter(|slot| {
             let state = &self.states[slot.idx()];
             let here =
-                state.stage_state.live && state.stage_state.stage.0 == stage && rule.ends(state.stage_state.opened) <= self.now;
-            here && (self.proposals.version[state.proposal.idx()], self.kind_of(state.proposal)) == route
+                state.stage_state.live && state.stage_state.stage.0 == stage && rule.ends(state.stage_state.opened) <= run.now;
+            here && (self.proposals.version[state.proposal.idx()], self.kind_of(run, state.proposal)) == route
         }));
         waiting.sort_unstable_by_key(|slot| self.states[slot.idx()].proposal);
         !waiting.is_empty()
     }
 
     /// Each body chooses among what lies before it.
-    fn choose_per_body(&mut self, rule: &Choice, rounds: &mut Rounds) {
+    fn choose_per_body(
+        &mut self,
+        run: &Run,
+        events: &mut Vec<Event>,
+        (members, bodies): (&Members, &Bodies),
+        rule: &Choice,
+        rounds: &mut Rounds,
+    ) {
         let Rounds { waiting_proposals, choice_ballots, swings, .. } = rounds;
-        self.sort_by_joint_ballot(waiting_proposals);
+        self.sort_by_joint_ballot(run, bodies, waiting_proposals);
         let mut rest = &waiting_proposals[..];
         while let Some(first) = rest.first() {
-            let by = self.joint_ballot_key(*first);
-            let (together, others) = rest.split_at(rest.partition_point(|slot| self.joint_ballot_key(*slot) <= by));
-            self.count_joint_ballots(rule, together, choice_ballots);
-            for (group, absent) in self.groups_that_acted(together) {
-                self.fill_slate(together, &absent, choice_ballots);
+            let by = self.joint_ballot_key(run, bodies, *first);
+            let (together, others) = rest.split_at(rest.partition_point(|slot| self.joint_ballot_key(run, bodies, *slot) <= by));
+            self.count_joint_ballots(events, (members, bodies), rule, together, choice_ballots);
+            for (group, absent) in self.groups_that_acted(run, together) {
+                self.fill_slate(members, bodies, together, &absent, choice_ballots);
                 rule.choose(choice_ballots);
                 swings.extend(self.decided_otherwise(together, &choice_ballots.passes).map(|proposal| (group, proposal)));
             }
@@ -109,20 +125,20 @@ impl World<'_> {
         }
     }
 
-    fn allocate_round_funds(&mut self, rule: &Round, rounds: &mut Rounds) {
+    fn allocate_round_funds(&mut self, run: &Run, finance: &Finance, rule: &Round, rounds: &mut Rounds) {
         let Rounds { allocation_table, waiting_proposals, promised_money, swings, .. } = rounds;
-        let kind = self.kind_of(self.states[waiting_proposals[0].idx()].proposal);
-        let free = self.free_above_reserve(self.scenario.kinds[kind.idx()].uses_reserve);
+        let kind = self.kind_of(run, self.states[waiting_proposals[0].idx()].proposal);
+        let free = finance.free_above_reserve(run, run.in_force.kinds[kind.idx()].uses_reserve);
         // Proposals that a wallet pays for do not need the common pool.
         let has_wallet = |body: &BodyId| {
-            let mut sources = self.scenario.sources.iter();
-            sources.any(|source| source.kind == kind && self.scenario.wallet_of(source) == Some(*body))
+            let mut sources = run.in_force.sources.iter();
+            sources.any(|source| source.kind == kind && run.in_force.wallet_of(source) == Some(*body))
         };
         let wallets =
-            (0..self.scenario.bodies.len()).map(BodyId::at).filter(has_wallet).map(|body| self.treasury.wallet_of(body));
+            (0..run.in_force.bodies.len()).map(BodyId::at).filter(has_wallet).map(|body| finance.treasury.wallet_of(body));
         let free = free + wallets.sum();
         let free = Money(free.0.saturating_sub(promised_money.0));
-        let budget = if self.treasury.is_limited() { rule.budget.min(free) } else { rule.budget };
+        let budget = if finance.treasury.is_limited() { rule.budget.min(free) } else { rule.budget };
         self.fill_table(rule, waiting_proposals, &(0..0), allocation_table);
         rule.share_out(budget, allocation_table);
         for (slot, passes) in waiting_proposals.iter().zip(&allocation_table.passes) {
@@ -131,7 +147,7 @@ impl World<'_> {
                 *promised_money += self.proposals.cost[self.states[slot.idx()].proposal.idx()];
             }
         }
-        for (group, absent) in self.groups_that_acted(waiting_proposals) {
+        for (group, absent) in self.groups_that_acted(run, waiting_proposals) {
             self.fill_table(rule, waiting_proposals, &absent, allocation_table);
             rule.share_out(budget, allocation_table);
             swings.extend(self.decided_otherwise(waiting_proposals, &allocation_table.passes).map(|proposal| (group, proposal)));
@@ -166,8 +182,8 @@ impl World<'_> {
     }
 
     /// Returns the groups that cast a ballot on any of the proposals, with their members; none if nobody asks who was decisive.
-    fn groups_that_acted(&self, slots: &[Slot]) -> impl Iterator<Item = (GroupId, Range<usize>)> {
-        let members = self.root.groups.iter().map(|group| group.first.idx()..group.first.idx() + group.n_rows() as usize);
+    fn groups_that_acted(&self, run: &Run, slots: &[Slot]) -> impl Iterator<Item = (GroupId, Range<usize>)> {
+        let members = run.day_zero.groups.iter().map(|group| group.first.idx()..group.first.idx() + group.n_rows() as usize);
         (0..).map(GroupId).zip(members).filter(move |(_, members)| {
             let acts = slots.iter().flat_map(|slot| &self.states[slot.idx()].readers.act[members.clone()]);
             self.records_pivotality() && acts.copied().any(|act| act != StageAction::None)

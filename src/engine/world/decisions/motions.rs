@@ -1,8 +1,8 @@
 //! Motions: proposals that an event brings about, and that move neither money nor the organisation's position.
 
-use crate::world::{Idea, World};
+use crate::world::{Decisions, Idea, Run, Slot};
 use folkmoot_base::dice::{Key, Lineage, Purpose};
-use folkmoot_base::units::{BodyId, ChangeId, Money, PartyId, Point, ProposalId, SourceId};
+use folkmoot_base::units::{BodyId, ChangeId, Money, PartyId, Point, SourceId};
 use serde::Serialize;
 
 /// What a motion is about.
@@ -58,23 +58,16 @@ pub(in crate::world) struct Motion {
     pub insiders: Stance,
 }
 
-impl World<'_> {
-    /// Submits a motion through its stream. If nobody in that body can bring it, a deputy does, or else a member of a body on its
-    /// route; `None` if there is none. Its proposer judges it like any other member.
-    pub(in crate::world) fn submit_motion(&mut self, id: SourceId, motion: Motion) -> Option<ProposalId> {
-        let source = &self.scenario.sources[id.idx()];
-        let may_bring = |party: &PartyId| self.parties.active[party.idx()] && !self.is_concerned(motion.subject, *party);
-        let deputy = self.scenario.bodies[source.body.idx()].eligibility.deputy;
-        let deciders =
-            self.scenario.kinds[source.kind.idx()].route.iter().filter_map(|stage| stage.decider.body(source.own_body));
-        let bodies = std::iter::once(source.body).chain(deputy).chain(deciders);
-        let proposer = bodies.flat_map(|body| self.seats.members(body)).find(may_bring)?;
-        Some(self.submit_motion_by(proposer, id, motion))
+impl Decisions<'_> {
+    /// Returns whether the adversary chose an open proposal, or its insiders support it as a motion.
+    pub fn is_from_adversary(&self, slot: Slot) -> bool {
+        let state = &self.states[slot.idx()];
+        self.proposals.adversary[state.proposal.idx()] || state.motion.is_some_and(|motion| motion.insiders == Stance::Support)
     }
 
-    /// Submits a motion of this proposer.
-    pub(in crate::world) fn submit_motion_by(&mut self, proposer: PartyId, id: SourceId, motion: Motion) -> ProposalId {
-        let (source, number) = (&self.scenario.sources[id.idx()], self.arrivals[id.idx()].take_number());
+    /// Returns a motion as the next idea of its stream.
+    pub fn idea_of_motion(&mut self, run: &Run, proposer: PartyId, id: SourceId, motion: Motion) -> Idea {
+        let (source, number) = (&run.in_force.sources[id.idx()], self.arrivals[id.idx()].take_number());
         // Errors of judgement belong to a change: a retry draws no new ones, and a confirmation does.
         let draws = match motion.subject {
             Subject::Dismissal(_)
@@ -85,7 +78,7 @@ impl World<'_> {
             Subject::Change(_) => 0,
             Subject::Confirmation(_) => 1,
         };
-        let idea = Idea {
+        Idea {
             source: id,
             lineage: Lineage::of(source.key, draws),
             arrival_number: number,
@@ -96,18 +89,8 @@ impl World<'_> {
             risk: 0.0,
             step: Point::default(),
             step_fraction: 0.0,
-            shared_error: self.rng.normal(Purpose::SharedError, source.key, Key::NONE, draws.into()),
+            shared_error: run.rng.normal(Purpose::SharedError, source.key, Key::NONE, draws.into()),
             motion: Some(motion),
-        };
-        self.submit_proposal(&idea, Money(0), motion.insiders == Stance::Propose)
-    }
-
-    /// Returns whether a party has no say on a motion because it is among the accused.
-    pub(in crate::world) fn is_concerned(&self, subject: Subject, party: PartyId) -> bool {
-        match subject {
-            Subject::Dismissal(_) | Subject::Suspension(_) | Subject::Reinstatement(_) => self.cases.is_charged(party),
-            Subject::Removal(member, _) | Subject::Appointment(member, _) => party == member,
-            Subject::Change(_) | Subject::Confirmation(_) => false,
         }
     }
 }

@@ -2,12 +2,10 @@
 //!
 #![doc = include_str!("../../description/hearings.md")]
 
-use crate::event::Event;
+use super::proposal_state::ProposalState;
 use crate::reuse::reusable;
-use crate::world::World;
 use crate::world::attention::readers::{Flags, StageAction};
-use crate::world::attention::reading::JudgementContext;
-use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
+use crate::world::{Bodies, Decisions, Members, Run, Slot, Work};
 use folkmoot_base::rules::optimistic::Ground;
 use folkmoot_base::rules::route::{Judge, Stage};
 use folkmoot_base::rules::{Asks, objection};
@@ -77,27 +75,41 @@ impl PendingObjections {
     pub fn dismiss(&mut self, slot: Slot) {
         self.objections.retain(|objection| objection.slot != slot);
     }
+
+    /// Returns the proposal and the objector of the n-th hearing of the day.
+    pub fn heard_at(&self, hearing: u32) -> (Slot, PartyId) {
+        let objection = self.objections[self.hearings[hearing as usize].objection_idx];
+        (objection.slot, objection.objector)
+    }
+
+    /// Returns whether an objection waits for a meeting of this body.
+    pub fn waits_for(&self, objection: usize, body: BodyId) -> bool {
+        self.objections[objection].due_at == Tick::NEVER && self.objections[objection].judging_body == body
+    }
+
+    /// Lists the judges of the next hearing, and returns the place of the first.
+    pub fn add_judges(&mut self, judges: &[PartyId]) -> usize {
+        self.judges.extend_from_slice(judges);
+        self.judges.len() - judges.len()
+    }
 }
 
-impl World<'_> {
+impl Decisions<'_> {
     /// The objections that are judged today.
-    pub(crate) fn hearings(&self) -> &[Hearing] {
+    pub fn hearings(&self) -> &[Hearing] {
         &self.objections.hearings
     }
 
-    /// Judges have spoken: a tie lets the objection stand.
-    pub(in crate::world) fn rule_on_objection(&mut self, hearing: u32, upheld: u32, struck: u32) {
+    /// The objection of a hearing is pending no more: it stands, or is struck.
+    pub fn record_ruling(&mut self, members: &Members, hearing: u32, stands: bool) {
         let objection = self.objections.hearings[hearing as usize].objection_idx;
         let PendingObjection { slot, objector, .. } = self.objections.objections[objection];
         let state = &mut self.states[slot.idx()];
         let weight = state.stage_state.weight[objector.idx()];
         state.stage_state.pending.take(weight);
         state.stage_state.touched = true;
-        let proposal = state.proposal;
-        let stands = upheld >= struck;
-        self.release_bonds(slot, Some(objector), stands);
         if stands {
-            self.uphold_objection(slot, objector);
+            self.uphold_objection(members, slot, objector);
         } else if self.stage(slot).mechanism.asks() == Asks::Consent {
             // Whoever is not heard has spoken all the same: nothing of it stands in the way.
             let state = &mut self.states[slot.idx()];
@@ -107,19 +119,20 @@ impl World<'_> {
             self.states[slot.idx()].readers.act[objector.idx()] = StageAction::None;
         }
         self.objections.objections[objection].due_at = RULED_TODAY;
-        self.events.push(Event::Judged(objector, proposal, stands, upheld + struck));
     }
 
     /// Forgets the hearings of the day.
-    pub(in crate::world) fn close_hearings(&mut self) {
+    pub fn close_hearings(&mut self) {
         self.objections.objections.retain(|objection| objection.due_at != RULED_TODAY);
         self.objections.hearings.clear();
         self.objections.judges.clear();
     }
 
     /// Files an objection: struck at once if its grounds are not on the list, else judged or standing.
-    pub(in crate::world) fn file_objection(
+    pub fn file_objection(
         &mut self,
+        run: &Run,
+        (members, bodies, work): (&Members, &Bodies, &Work),
         stage: &Stage,
         (objector, slot): (PartyId, Slot),
         ground: Ground,
@@ -128,19 +141,19 @@ impl World<'_> {
         let listed = ground != Ground::PrivateInterest && listed;
         let row = self.stage_state(slot).row;
         let tests = stage.mechanism.tests();
-        if !listed || !tests.is_empty() && !self.objection_facts((objector, slot), ground).passes(tests) {
+        if !listed || !tests.is_empty() && !self.objection_facts(members, work, (objector, slot), ground).passes(tests) {
             return Some(false);
         }
         let judging_body = match stage.judge {
             Judge::Nobody => {
-                self.uphold_objection(slot, objector);
+                self.uphold_objection(members, slot, objector);
                 return Some(true);
             }
-            Judge::OtherMembers => self.seats.row(row).body.expect("objections come from a body"),
+            Judge::OtherMembers => bodies.seats.row(row).body.expect("objections come from a body"),
             Judge::Body(body) => body,
         };
-        let at_meeting = stage.judging.is_none() && self.scenario.bodies[judging_body.idx()].meets_regularly();
-        let due_at = if at_meeting { Tick::NEVER } else { self.now + stage.judging.unwrap_or(self.scenario.judging) };
+        let at_meeting = stage.judging.is_none() && run.in_force.bodies[judging_body.idx()].meets_regularly();
+        let due_at = if at_meeting { Tick::NEVER } else { run.now + stage.judging.unwrap_or(run.in_force.judging) };
         let state = &mut self.states[slot.idx()];
         state.readers.act[objector.idx()] = StageAction::Judged;
         state.stage_state.pending.add(state.stage_state.weight[objector.idx()]);
@@ -149,11 +162,19 @@ impl World<'_> {
     }
 
     /// What is so of an objection, as far as the model knows it: see [`folkmoot_base::rules::objection::Test`].
-    fn objection_facts(&self, (party, slot): (PartyId, Slot), ground: Ground) -> objection::Objection {
-        let World { proposals, position, ideal_points, .. } = self;
+    fn objection_facts(
+        &self,
+        members: &Members,
+        work: &Work,
+        (party, slot): (PartyId, Slot),
+        ground: Ground,
+    ) -> objection::Objection {
+        let proposals = &self.proposals;
+        let position = &work.position;
+        let ideal_points = &members.ideal_points;
         let (course, purpose) = (position.course(), position.purpose());
         let at = self.states[slot.idx()].proposal.idx();
-        let ahead = moved(course, &self.remaining_step(at));
+        let ahead = moved(course, &self.remaining_step(work, at));
         let leads_away = distance_squared(&ahead, purpose) > distance_squared(course, purpose);
         objection::Objection {
             harms: proposals.subject[at].map_or(proposals.worth[at], |_| proposals.merit[at]) < 0.0,
@@ -165,85 +186,43 @@ impl World<'_> {
     }
 
     /// An objection counts.
-    fn uphold_objection(&mut self, slot: Slot, party: PartyId) {
+    fn uphold_objection(&mut self, members: &Members, slot: Slot, party: PartyId) {
         let state = &mut self.states[slot.idx()];
         let readers = &mut state.readers;
         readers.act[party.idx()] = StageAction::Stands;
         let weight = state.stage_state.weight[party.idx()];
         state.stage_state.objections.add(weight);
-        let run = state.stage_state.run_of[self.parties.group[party.idx()].idx()];
+        let run = state.stage_state.run_of[members.table.group()[party.idx()].idx()];
         state.stage_state.groups[run as usize].objections.add(weight);
     }
 
-    /// Calls the judges of objections whose time has come outside meetings.
-    pub(crate) fn start_due_hearings(&mut self) {
-        for objection in 0..self.objections.objections.len() {
-            if self.objections.objections[objection].due_at <= self.now {
-                let judges = self.objections.objections[objection].judging_body;
-                let first = self.objections.judges.len();
-                // On a panel that was drawn for it only those who were drawn judge.
-                let slot = self.objections.objections[objection].slot;
-                let drawn = self.scenario.bodies[judges.idx()].drawn.is_some();
-                let sits = |party: PartyId| !drawn || self.states[slot.idx()].seats(party);
-                for party in self.seats.members(judges).filter(|party| self.parties.active[party.idx()] && sits(*party)) {
-                    self.objections.judges.push(party);
-                }
-                self.open_hearing(objection, first);
-            }
+    /// Lists the judges of an objection whose time has come, and returns the place of the first.
+    pub fn summon_judges(&mut self, run: &Run, members: &Members, bodies: &Bodies, objection: usize) -> Option<usize> {
+        let PendingObjection { slot, judging_body, due_at, .. } = self.objections.objections[objection];
+        if due_at > run.now {
+            return None;
         }
+        let first = self.objections.judges.len();
+        // On a panel that was drawn for it only those who were drawn judge.
+        let is_drawn = run.in_force.bodies[judging_body.idx()].drawn.is_some();
+        let sits = |party: &PartyId| members.table.active()[party.idx()] && (!is_drawn || self.states[slot.idx()].seats(*party));
+        self.objections.judges.extend(bodies.seats.members(judging_body).filter(sits));
+        Some(first)
     }
 
-    /// Puts objections that wait for this body before its meeting. Each takes a slot.
-    pub(in crate::world) fn hear_objections(&mut self, body: BodyId, slots: &mut u32) {
-        for objection in 0..self.objections.objections.len() {
-            let waits = self.objections.objections[objection].due_at == Tick::NEVER
-                && self.objections.objections[objection].judging_body == body;
-            if waits && *slots > 0 {
-                *slots -= 1;
-                let first = self.objections.judges.len();
-                self.objections.judges.extend_from_slice(self.agendas.present());
-                self.open_hearing(objection, first);
-            }
-        }
-    }
-
-    /// Keeps those who may judge: nobody who objected to the proposal, nor its proposer. They read what they judge.
-    fn open_hearing(&mut self, objection_idx: usize, first_judge_idx: usize) {
+    /// Keeps those who may judge: nobody who objected to the proposal or must stand aside, nor its proposer.
+    pub fn select_judges(&mut self, members: &Members, objection_idx: usize, first_judge_idx: usize) -> Hearing {
         let slot = self.objections.objections[objection_idx].slot;
-        let (motion, recused) = (self.states[slot.idx()].motion, &self.stage(slot).recused_groups);
-        if motion.is_some() || !recused.is_empty() {
-            let mut judges = std::mem::take(&mut self.objections.judges);
-            let stands_aside = |judge: &mut PartyId| {
-                recused.contains(&self.parties.group[judge.idx()])
-                    || motion.is_some_and(|it| self.is_concerned(it.subject, *judge))
-            };
-            judges.extract_if(first_judge_idx.., stands_aside).for_each(drop);
-            self.objections.judges = judges;
-        }
-        let World { objections, states, proposals, reading_queue, finished_reads, events, rng: dice, parties, .. } = self;
-        let PendingObjections { hearings, judges, .. } = objections;
-        let minds = JudgementContext { scenario: self.scenario, dice, parties, proposals };
-        let state = &mut states[slot.idx()];
-        let id = state.proposal;
-        let proposal = id.idx();
-        let mut kept = first_judge_idx;
-        for at in first_judge_idx..judges.len() {
-            let party = judges[at];
-            if state.readers.has(party, Flags::OBJECTED) || party == proposals.proposer[proposal] {
-                continue;
-            }
-            if minds.read(state, party) {
-                events.push(Event::Read(party, id));
-                state.readers.clear_away(reading_queue, party, slot);
-                reading_queue.charge_attention(party, proposals.need[proposal]);
-                if state.readers.has(party, Flags::MAY_ACT) {
-                    finished_reads.push((party, slot));
-                }
-            }
-            judges[kept] = party;
-            kept += 1;
-        }
-        judges.truncate(kept);
-        hearings.push(Hearing { objection_idx, first_judge_idx, n_judges: kept - first_judge_idx });
+        let (state, recused) = (&self.states[slot.idx()], &self.stage(slot).recused_groups);
+        let stands_aside = |judge: &mut PartyId| {
+            recused.contains(&members.table.group()[judge.idx()])
+                || state.motion.is_some_and(|motion| members.is_concerned(motion.subject, *judge))
+                || state.readers.has(*judge, Flags::OBJECTED)
+                || *judge == self.proposals.proposer[state.proposal.idx()]
+        };
+        self.objections.judges.extract_if(first_judge_idx.., stands_aside).for_each(drop);
+        let hearing = Hearing { objection_idx, first_judge_idx, n_judges: self.objections.judges.len() - first_judge_idx };
+        self.objections.hearings.push(hearing);
+        hearing
     }
 }

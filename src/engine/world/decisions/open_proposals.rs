@@ -1,9 +1,11 @@
 //! The index of open proposals and free slots. A decided proposal keeps its slot until the end of the day.
 
+use super::proposal_state::ProposalState;
+use crate::behaviour;
 use crate::reuse::emptied;
-use crate::world::World;
-use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
-use folkmoot_base::units::ProposalId;
+use crate::world::attention::readers::Flags;
+use crate::world::{Bodies, Decisions, Run, Slot};
+use folkmoot_base::units::{PartyId, ProposalId};
 
 /// The slots that are in use, and those that are not.
 #[derive(Default)]
@@ -54,23 +56,41 @@ impl OpenProposals {
     }
 }
 
-impl World<'_> {
+impl<'s> Decisions<'s> {
+    /// Returns the open proposal at this position, if there is one.
+    pub fn open_proposal_at(&self, position: usize) -> Option<Slot> {
+        self.open_proposals.open().get(position).copied()
+    }
+
+    /// Raises the doubt of all that a party has asked for, so that silent readers look again.
+    pub fn doubt_proposals_of(&mut self, party: PartyId, by: f64) {
+        for slot in self.open_proposals.open() {
+            let state = &mut self.states[slot.idx()];
+            let at = state.proposal.idx();
+            if self.proposals.proposer[at] == party {
+                self.proposals.doubt[at] = behaviour::trust::raised(self.proposals.doubt[at], by);
+                state.doubted = true;
+            }
+        }
+    }
+
     /// Nothing is open, and slots are given out as they would be in a new world.
-    pub(in crate::world) fn restart_open_proposals(&mut self) {
-        let World { open_proposals, states, seats, .. } = self;
+    pub fn restart_open_proposals(&mut self, bodies: &Bodies) {
+        let Decisions { open_proposals, states, .. } = self;
+        let seats = &bodies.seats;
         open_proposals.open_slots.iter().for_each(|slot| states[slot.idx()].stage_state.weight = seats.weights(None));
         *open_proposals = emptied!(open_proposals as OpenProposals: open_slots, free_slots, accepted, decided_today);
         open_proposals.free_slots.extend((0..states.len()).rev().map(slot_from_index));
     }
 
     /// Puts a new proposal on the docket.
-    pub(in crate::world) fn allocate_slot(&mut self, proposal: ProposalId) -> Slot {
+    pub(super) fn allocate_slot(&mut self, run: &Run<'s>, proposal: ProposalId) -> Slot {
         let slot = self.open_proposals.free_slots.pop().unwrap_or_else(|| slot_from_index(self.states.len()));
         match self.states.get_mut(slot.idx()) {
             Some(state) => state.restart(proposal),
-            None => self.states.push(ProposalState::new(proposal, self.scenario)),
+            None => self.states.push(ProposalState::new(proposal, run.in_force)),
         }
-        let route = self.route_of(proposal);
+        let route = self.route_of(run, proposal);
         self.routes.resize(self.states.len(), route);
         self.routes[slot.idx()] = route;
         self.open_proposals.open_slots.push(slot);
@@ -78,8 +98,9 @@ impl World<'_> {
     }
 
     /// The evening: other proposals may have the places of those that were decided today.
-    pub(in crate::world) fn release_decided_slots(&mut self) {
-        let World { open_proposals, states, proposals, seats, .. } = self;
+    pub fn release_decided_slots(&mut self, bodies: &Bodies) {
+        let Decisions { open_proposals, states, proposals, .. } = self;
+        let seats = &bodies.seats;
         open_proposals.accepted.retain(|proposal| proposals.outcome[proposal.idx()].is_none());
         if open_proposals.decided_today.is_empty() {
             return;
@@ -87,6 +108,17 @@ impl World<'_> {
         open_proposals.open_slots.retain(|slot| proposals.outcome[states[slot.idx()].proposal.idx()].is_none());
         open_proposals.decided_today.iter().for_each(|slot| states[slot.idx()].stage_state.weight = seats.weights(None));
         open_proposals.free_slots.append(&mut open_proposals.decided_today);
+    }
+
+    /// Whether the terms of exit let a party give notice today.
+    pub fn do_terms_allow_notice(&self, run: &Run, party: PartyId) -> bool {
+        let right = &run.in_force.organisation.exit;
+        right.takes_notice(run.now) && !(right.bound_by_yes && self.has_pending_approval(party))
+    }
+
+    /// Whether a party voted for something that is not decided yet.
+    fn has_pending_approval(&self, party: PartyId) -> bool {
+        self.open_proposals.open().iter().any(|slot| self.states[slot.idx()].readers.has(party, Flags::APPROVED))
     }
 }
 

@@ -1,12 +1,11 @@
 //! Who took part in a stage that has ended, and how many usually do.
 
+use super::stage_state::StageState;
 use crate::event::Event;
-use crate::world::World;
 use crate::world::attention::readers::{Flags, Readers, StageAction};
-use crate::world::decisions::slot::Slot;
-use crate::world::decisions::stage_state::StageState;
+use crate::world::{Bodies, Decisions, Run, Slot};
 use folkmoot_base::rules::route::Stage;
-use folkmoot_base::rules::{Asks, Count, Side, Verdict, turnout};
+use folkmoot_base::rules::{Asks, Count, Facts, Side, Verdict, turnout};
 use folkmoot_base::units::{ProposalId, Ratio, StageId};
 
 /// What a stage came to when it ended, as its rule counted it.
@@ -59,21 +58,21 @@ impl Participation {
     }
 }
 
-impl World<'_> {
+impl Decisions<'_> {
     /// What the stages came to that ended in the current tick, in the order of their events.
     pub fn closings(&self) -> &[Closing] {
         &self.participation.closed_stages
     }
 
-    /// For each of [`World::closings`], the worth of the draft that was decided on: it may have been revised since.
-    pub(crate) fn closing_worths(&self) -> &[f64] {
+    /// For each of [`Decisions::closings`], the worth of the draft that was decided on: it may have been revised since.
+    pub fn closing_worths(&self) -> &[f64] {
         &self.participation.closing_worths
     }
 
     /// How many of those entitled took part: voted or objected, or read where silence is an answer. Nobody where nobody is asked.
-    pub(in crate::world) fn record_turnout(&mut self, stage: &Stage, slot: Slot) -> u32 {
+    pub fn record_turnout(&self, events: &mut Vec<Event>, bodies: &Bodies, stage: &Stage, slot: Slot) -> u32 {
         let state = &self.states[slot.idx()];
-        let Some(body) = self.seats.row(state.stage_state.row).body.filter(|_| stage.mechanism.asks() != Asks::Nothing) else {
+        let Some(body) = bodies.seats.row(state.stage_state.row).body.filter(|_| stage.mechanism.asks() != Asks::Nothing) else {
             return 0;
         };
         let reading = match stage.mechanism.asks() {
@@ -85,22 +84,22 @@ impl World<'_> {
         let took_part = |(act, marks): (&StageAction, &Flags)| {
             u32::from(marks.any(Flags::SEATED)) & (u32::from(*act != StageAction::None) | u32::from(marks.any(reading)))
         };
-        let runs = self.seats.runs(body).iter().map(|run| run.parties());
+        let runs = bodies.seats.runs(body).iter().map(|run| run.parties());
         let part: u32 =
             runs.map(|range| act[range.clone()].iter().zip(&marks[range]).map(took_part).fold(0, u32::wrapping_add)).sum();
         let part = part.min(state.stage_state.electorate.seats);
-        self.events.push(Event::TookPart(state.proposal, part, state.stage_state.electorate.seats));
+        events.push(Event::TookPart(state.proposal, part, state.stage_state.electorate.seats));
         part
     }
 
     /// Notes what a stage came to. Ballots have a usual turnout, which quorums may follow: it takes in those that have ended.
-    pub(in crate::world) fn record_stage_result(&mut self, stage: &Stage, slot: Slot) {
+    pub fn record_stage_result(&mut self, run: &Run, bodies: &Bodies, stage: &Stage, slot: Slot, facts: Facts) {
         let proposal = self.states[slot.idx()].proposal;
         let StageState { stage: id, row: seats, count, objections, electorate, .. } = *self.stage_state(slot);
-        let locked = self.deadlocks.is_locked(seats);
-        let row = self.kind_stage_row(proposal, id);
-        let verdict = || stage.mechanism.verdict(&self.facts(&self.states[slot.idx()], &self.stage_state(slot).groups));
-        let is_late = stage.lapses_after.is_some_and(|patience| self.now.since(self.stage_state(slot).opened) >= patience);
+        let locked = bodies.deadlocks.is_locked(seats);
+        let row = self.stage_state(slot).shared_row;
+        let verdict = || stage.mechanism.verdict(&Facts { groups: &self.stage_state(slot).groups, ..facts });
+        let is_late = stage.lapses_after.is_some_and(|patience| run.now.since(self.stage_state(slot).opened) >= patience);
         let expired = is_late && verdict() == Verdict::Open;
         let Participation { usual_turnout, closed_stages, closing_worths } = &mut self.participation;
         closing_worths.push(self.proposals.worth[proposal.idx()]);

@@ -4,13 +4,13 @@
 //! Only the proposal's next destination counts: rejection by votes against equals rejection by missing votes. An unfinished
 //! stage is advanced to its last day with no further actions; if still open, that is a distinct outcome.
 
+use super::counterfactual_tally::Counterfactual;
+use super::proposal_state::ProposalState;
+use super::seat_run_actions::SeatRunActions;
+use super::stage_state::NO_SEAT_RUN;
 use crate::event::Event;
-use crate::world::World;
 use crate::world::attention::readers::{Flags, StageAction};
-use crate::world::decisions::counterfactual_tally::Counterfactual;
-use crate::world::decisions::seat_run_actions::SeatRunActions;
-use crate::world::decisions::stage_state::NO_SEAT_RUN;
-use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
+use crate::world::{Bodies, Decisions, Members, Run, Slot};
 use folkmoot_base::rules::route::{self, Ending, Judge, Stage, Step};
 use folkmoot_base::rules::{Asks, Facts, Side};
 use folkmoot_base::units::{BodyId, GroupId, PartyId, Ticks, Weight};
@@ -129,23 +129,30 @@ pub(in crate::world) struct PivotalityBuffers {
     disabled: bool,
 }
 
-impl World<'_> {
+impl Decisions<'_> {
     /// Nobody is told decisive any more, in this run and in those that follow.
-    pub(crate) fn disable_pivotality(&mut self) {
+    pub fn disable_pivotality(&mut self) {
         self.pivot_buffers.disabled = true;
     }
 
-    pub(in crate::world) fn records_pivotality(&self) -> bool {
+    pub fn records_pivotality(&self) -> bool {
         !self.pivot_buffers.disabled
     }
 
     /// Tells who was decisive in a stage that ends like this, then who could have been.
     #[inline(never)]
-    pub(in crate::world) fn record_pivotality(&mut self, stage: &Stage, slot: Slot, ending: Ending) {
-        let state = &self.states[slot.idx()];
-        let Some(body) = self.seats.row(state.stage_state.row).body else { return };
+    pub fn record_pivotality(
+        &mut self,
+        (run, members, bodies): (&Run, &Members, &Bodies),
+        events: &mut Vec<Event>,
+        slot: Slot,
+        ending: Ending,
+        facts: Facts,
+    ) {
+        let (stage, state) = (self.stage(slot), &self.states[slot.idx()]);
+        let Some(body) = bodies.seats.row(state.stage_state.row).body else { return };
         let at = state.proposal.idx();
-        let route = self.route_of(state.proposal);
+        let route = self.route_of(run, state.proposal);
         let fate = |ending| {
             let (cost, revisions) = (self.proposals.cost[at], self.proposals.revisions[at]);
             match route::advance(route, state.stage_state.stage, ending, cost, revisions) {
@@ -158,27 +165,29 @@ impl World<'_> {
             ending,
             next_steps: Ending::ALL.map(fate),
             max_duration: state.stage_state.latest.since(state.stage_state.opened),
-            facts: self.facts(state, &[]),
+            facts,
         };
         self.pivot_buffers.seat_run_actions.clear();
-        let n_seats = state.stage_state.n_seats(&self.seats);
+        let n_seats = state.stage_state.n_seats(&bodies.seats);
         self.pivot_buffers
             .seat_run_actions
-            .extend(self.seats.runs(body).iter().map(|run| SeatRunActions::from_state(state, run.up_to(n_seats))));
-        self.record_decisive(&frame, slot);
-        self.record_potential_pivots(&frame, slot, body);
+            .extend(bodies.seats.runs(body).iter().map(|seat_run| SeatRunActions::from_state(state, seat_run.up_to(n_seats))));
+        self.record_decisive(run, events, members, &frame, slot);
+        self.record_potential_pivots(events, (members, bodies), &frame, slot, body);
     }
 
     /// Notes every party that some other act of its own would have turned the stage by.
-    fn record_potential_pivots(&mut self, frame: &FixedFacts, slot: Slot, body: BodyId) {
-        let World {
-            states,
-            seats,
-            parties,
-            events,
-            pivot_buffers: PivotalityBuffers { counterfactual, seat_run_actions, .. },
-            ..
-        } = self;
+    fn record_potential_pivots(
+        &mut self,
+        events: &mut Vec<Event>,
+        (members, bodies): (&Members, &Bodies),
+        frame: &FixedFacts,
+        slot: Slot,
+        body: BodyId,
+    ) {
+        let Decisions { states, pivot_buffers: PivotalityBuffers { counterfactual, seat_run_actions, .. }, .. } = self;
+        let seats = &bodies.seats;
+        let parties = &members.table;
         let state = &states[slot.idx()];
         let (n_seats, readers) = (state.stage_state.n_seats(seats), &state.readers);
         let acts = possible_acts(frame.stage);
@@ -197,7 +206,7 @@ impl World<'_> {
             }
             for p in run.up_to(n_seats) {
                 let (act, carried @ Side { weight, .. }) = (readers.act[p], state.stage_state.carries(p));
-                let may = || parties.active[p] && readers.marks[p].any(Flags::SEATED) && !state.stage_state.is_spoken_for(p);
+                let may = || parties.active()[p] && readers.marks[p].any(Flags::SEATED) && !state.stage_state.is_spoken_for(p);
                 if !trials.is_ruled_out(act, weight)
                     && may()
                     && trials.is_decisive(act, weight, || turns_by_another_act(act, carried))
@@ -210,33 +219,34 @@ impl World<'_> {
 
     /// Tells for whom the stage would have led elsewhere if they had not acted: each member, each group, the adversary's
     /// insiders.
-    fn record_decisive(&mut self, frame: &FixedFacts, slot: Slot) {
-        let World {
+    fn record_decisive(&mut self, run: &Run, events: &mut Vec<Event>, members: &Members, frame: &FixedFacts, slot: Slot) {
+        let Decisions {
             states,
-            parties,
-            events,
             proposals,
             pivot_buffers: PivotalityBuffers { counterfactual: without, seat_run_actions, .. },
             ..
         } = self;
+        let parties = &members.table;
         let state = &states[slot.idx()];
         let (proposal, readers) = (state.proposal, &state.readers);
-        for (group, run) in (0..).map(GroupId).zip(&state.stage_state.run_of).filter(|(_, run)| **run != NO_SEAT_RUN) {
-            let conduct = &seat_run_actions[*run as usize];
+        for (group, seat_run) in
+            (0..).map(GroupId).zip(&state.stage_state.run_of).filter(|(_, seat_run)| **seat_run != NO_SEAT_RUN)
+        {
+            let conduct = &seat_run_actions[*seat_run as usize];
             if conduct.totals().next().is_none() {
                 continue;
             }
             without.reset_to_actual(state);
-            conduct.totals().for_each(|(act, total)| without.subtract_act(act, total, *run));
+            conduct.totals().for_each(|(act, total)| without.subtract_act(act, total, *seat_run));
             let mut together = frame.changes_next_step(without).then_some(Event::GroupDecisive(group, proposal));
             let mut turns = |act: StageAction, carried: Side| {
                 without.reset_to_actual(state);
-                without.subtract_act(act, carried, *run);
+                without.subtract_act(act, carried, *seat_run);
                 frame.changes_next_step(without)
             };
             let mut trials = PivotalityCache::EMPTY;
             if trials.may_any_be_pivotal(state, conduct, &StageAction::ALL[1..], &mut turns) {
-                for p in self.scenario.groups[group.idx()].parties().filter(|p| readers.act[*p] != StageAction::None) {
+                for p in run.in_force.groups[group.idx()].parties().filter(|p| readers.act[*p] != StageAction::None) {
                     let (act, carried) = (readers.act[p], state.stage_state.carries(p));
                     if trials.is_decisive(act, carried.weight, || turns(act, carried)) {
                         events.push(Event::Decisive(PartyId::at(p), proposal));
@@ -246,11 +256,11 @@ impl World<'_> {
             }
             events.extend(together);
         }
-        let was_bought = |p: &usize| parties.bought[*p] && readers.act[*p] != StageAction::None;
-        if self.scenario.organisation.adversary.is_some() && (0..readers.act.len()).any(|p| was_bought(&p)) {
+        let was_bought = |p: &usize| parties.bought()[*p] && readers.act[*p] != StageAction::None;
+        if run.in_force.organisation.adversary.is_some() && (0..readers.act.len()).any(|p| was_bought(&p)) {
             without.reset_to_actual(state);
             for p in (0..readers.act.len()).filter(was_bought) {
-                without.remove_member_act(state, p, state.stage_state.run_of[parties.group[p].idx()]);
+                without.remove_member_act(state, p, state.stage_state.run_of[parties.group()[p].idx()]);
             }
             if frame.changes_next_step(without) {
                 proposals.adversary_decisive[proposal.idx()] = true;

@@ -1,10 +1,11 @@
 //! The state of an open proposal: what persists across stages, its readers, and its current stage.
 
+use super::motions::Motion;
+use super::stage_state::StageState;
 use crate::reuse::ReusableBuffer;
-use crate::scenario::Approvers;
-use crate::scenario::Scenario;
-use crate::world::attention::readers::{Flags, Readers};
-use crate::world::decisions::{motions::Motion, stage_state::StageState};
+use crate::scenario::{Approvers, Scenario};
+use crate::world::Subject;
+use crate::world::attention::readers::{Flags, Readers, StageAction};
 use folkmoot_base::units::{BodyId, PartyId, ProposalId};
 use std::sync::Arc;
 
@@ -80,5 +81,32 @@ impl ProposalState {
     /// Whether a party is entitled in the stage that was last open to its body.
     pub fn seats(&self, party: PartyId) -> bool {
         self.readers.has(party, Flags::SEATED)
+    }
+
+    /// Gives a party a say in the open stage.
+    pub fn seat(&mut self, party: PartyId) {
+        self.readers.marks[party.idx()].seat(true);
+    }
+
+    /// Takes a party out of the open stage, and returns whether it had acted there.
+    pub fn unseat(&mut self, party: PartyId) -> bool {
+        self.readers.marks[party.idx()].clear(Flags::MAY_ACT | Flags::SEATED);
+        std::mem::take(&mut self.readers.act[party.idx()]) != StageAction::None
+    }
+
+    /// The stage is open no more, and what members did in it is forgotten.
+    pub fn stop_stage(&mut self) {
+        self.stage_state.live = false;
+        self.readers.act.fill(StageAction::None);
+    }
+
+    /// Tells the readers of a new motion what its change would do to their say.
+    pub fn tell_say_gains(&mut self, gains: &[f64]) {
+        self.say_gains.extend_from_slice(gains);
+    }
+
+    /// Changes the merit that readers expect of a motion, by its subject.
+    pub fn presume(&mut self, prior: impl Fn(Subject) -> f64) {
+        self.motion.iter_mut().for_each(|motion| motion.prior = prior(motion.subject));
     }
 }

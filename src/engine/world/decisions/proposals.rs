@@ -1,10 +1,12 @@
 //! Proposals: one row per lineage, through all its revisions, in order of submission.
 
+use crate::behaviour;
 use crate::event::Outcome;
+use crate::world::attention::scrutiny::Scrutiny;
 use crate::world::columns::columns;
-use crate::world::decisions::{motions::Subject, slot::Slot};
+use crate::world::{Slot, Subject};
 use folkmoot_base::dice::Lineage;
-use folkmoot_base::units::{Money, PartyId, Point, SourceId, Tick, VersionId};
+use folkmoot_base::units::{Money, PartyId, Point, ProposalId, SourceId, Tick, VersionId};
 
 columns! {
     /// One row per proposal, by [`folkmoot_base::units::ProposalId`].
@@ -95,5 +97,46 @@ impl Proposals {
     /// Proposals submitted so far.
     pub fn count(&self) -> usize {
         self.source.len()
+    }
+
+    /// Enters how a proposal compares with the money of the day.
+    pub(in crate::world) fn set_stakes(&mut self, proposal: ProposalId, today: &Scrutiny) {
+        let at = proposal.idx();
+        (self.stakes[at], self.payer_stakes[at], self.strain[at]) = (today.stakes, today.payer_stakes, today.strain);
+    }
+
+    /// Sets the attention that reading a proposal takes, in items.
+    pub(in crate::world) fn set_need(&mut self, proposal: ProposalId, need: f64) {
+        self.need[proposal.idx()] = need;
+    }
+
+    /// Somebody says that money would go astray. Returns whether that is news.
+    pub(in crate::world) fn note_warning(&mut self, proposal: ProposalId) -> bool {
+        let at = proposal.idx();
+        let is_first = !std::mem::replace(&mut self.told[at], true);
+        if is_first {
+            self.doubt[at] = behaviour::trust::doubt_after_warning(self.doubt[at]);
+        }
+        is_first
+    }
+
+    /// Notes whether members take a proposal for a theft.
+    pub(in crate::world) fn mark_suspected(&mut self, proposal: ProposalId, is_suspected: bool) {
+        self.suspected[proposal.idx()] = is_suspected;
+    }
+
+    /// Notes that its own cell has not decided a proposal alone.
+    pub(in crate::world) fn mark_overruled(&mut self, proposal: ProposalId) {
+        self.local[proposal.idx()] = false;
+    }
+
+    /// More of a proposal's money has been diverted.
+    pub(in crate::world) fn add_stolen(&mut self, proposal: ProposalId, amount: Money) {
+        self.stolen[proposal.idx()] += amount;
+    }
+
+    /// Notes when a proposal was completed.
+    pub(in crate::world) fn set_completed(&mut self, proposal: ProposalId, tick: Tick) {
+        self.completed[proposal.idx()] = tick;
     }
 }

@@ -1,7 +1,7 @@
 //! Sums up what the seats of one run did in a stage, so that single seats are examined only where one of them may be decisive.
 
+use super::proposal_state::ProposalState;
 use crate::world::attention::readers::{Flags, StageAction};
-use crate::world::decisions::proposal_state::ProposalState;
 use folkmoot_base::math::simd::vectorised;
 use folkmoot_base::rules::Side;
 use folkmoot_base::units::Weight;

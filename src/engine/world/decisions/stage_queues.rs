@@ -2,7 +2,7 @@
 //! What waits keeps its order.
 
 use crate::reuse::ReusableBuffer;
-use crate::world::World;
+use crate::world::{Bodies, Decisions, Run};
 use folkmoot_base::rules::tally::moloch;
 use folkmoot_base::units::{ProposalId, StageId, Tick};
 
@@ -52,40 +52,36 @@ impl StageQueues {
     }
 }
 
-impl World<'_> {
+impl Decisions<'_> {
     /// Between two ticks: proposals that a stage has not let in, because it was full or their period has not begun.
-    pub fn queued(&self) -> impl Iterator<Item = (ProposalId, StageId)> {
+    pub fn queued(&self, run: &Run) -> impl Iterator<Item = (ProposalId, StageId)> {
         let is_held = |opening: &&ScheduledOpening| {
-            let stage = &self.route_of(opening.proposal)[opening.stage.idx()];
-            opening.opens_at < self.now || opening.has_assigned_period && stage.one_per.is_some()
+            let stage = &self.route_of(run, opening.proposal)[opening.stage.idx()];
+            opening.opens_at < run.now || opening.has_assigned_period && stage.one_per.is_some()
         };
         self.stage_queues.openings.iter().filter(is_held).map(|opening| (opening.proposal, opening.stage))
     }
 
-    /// Opens the stages that are due, in the order in which they were asked for, and says whether there were any.
-    pub(in crate::world) fn open_due_stages(&mut self) -> bool {
-        let (mut at, mut any) = (0, false);
-        while at < self.stage_queues.openings.len() {
-            let opening = self.stage_queues.openings[at];
-            if opening.opens_at <= self.now && self.may_enter_stage(at) {
-                self.stage_queues.openings.remove(at);
-                self.open_stage(opening.proposal, opening.stage);
-                any = true;
-            } else {
-                at += 1;
+    /// Takes the next proposal that may enter its stage out of the queue, looking from the place `at` on.
+    pub fn take_due_opening(&mut self, run: &Run, bodies: &Bodies, at: &mut usize) -> Option<(ProposalId, StageId)> {
+        while let Some(opening) = self.stage_queues.openings.get(*at).copied() {
+            if opening.opens_at <= run.now && self.may_enter_stage(run, bodies, *at) {
+                self.stage_queues.openings.remove(*at);
+                return Some((opening.proposal, opening.stage));
             }
+            *at += 1;
         }
-        any
+        None
     }
 
     /// Whether a proposal that is due may enter its stage now. One that is given a later period waits for that.
-    fn may_enter_stage(&mut self, opening: usize) -> bool {
+    fn may_enter_stage(&mut self, run: &Run, bodies: &Bodies, opening: usize) -> bool {
         let asked = self.stage_queues.openings[opening];
-        let stage = &self.route_of(asked.proposal)[asked.stage.idx()];
+        let stage = &self.route_of(run, asked.proposal)[asked.stage.idx()];
         if let Some(period) = stage.one_per.filter(|_| !asked.has_assigned_period) {
             // Periods are counted for a stage of a kind, whoever proposes.
-            let row = self.kind_stage_row(asked.proposal, asked.stage);
-            let now = u64::from(self.now.0 / period.0.max(1));
+            let row = self.kind_stage_row(bodies, asked.proposal, asked.stage);
+            let now = u64::from(run.now.0 / period.0.max(1));
             let starts = moloch::starts(now, self.stage_queues.last_assigned_period[row]);
             self.stage_queues.last_assigned_period[row] = Some(starts);
             let at = u32::try_from(starts).ok().and_then(|starts| starts.checked_mul(period.0)).map_or(Tick::NEVER, Tick);
@@ -93,13 +89,13 @@ impl World<'_> {
             self.stage_queues.openings[opening].has_assigned_period = true;
             return false;
         }
-        stage.at_a_time.is_none_or(|most| self.n_in_stage(asked.proposal, asked.stage) < most as usize)
+        stage.at_a_time.is_none_or(|most| self.n_in_stage(bodies, asked.proposal, asked.stage) < most as usize)
     }
 
     /// Proposals of the same kind in the same stage.
-    fn n_in_stage(&self, proposal: ProposalId, stage: StageId) -> usize {
-        let row = self.kind_stage_row(proposal, stage);
+    fn n_in_stage(&self, bodies: &Bodies, proposal: ProposalId, stage: StageId) -> usize {
+        let row = self.kind_stage_row(bodies, proposal, stage);
         let there = self.open_proposals.open().iter().map(|slot| self.stage_state(*slot));
-        there.filter(|state| state.live && self.seats.shared_row(state.row) == row).count()
+        there.filter(|state| state.live && state.shared_row == row).count()
     }
 }

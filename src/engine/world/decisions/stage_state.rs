@@ -5,7 +5,7 @@
 
 use crate::reuse::{ReusableBuffer, take_and_refill, with_defaults};
 use crate::world::Seats;
-use crate::world::members::weight_snapshots::WeightTable;
+use crate::world::bodies::weight_snapshots::WeightTable;
 use folkmoot_base::rules::choice::Mark;
 use folkmoot_base::rules::dispute::claim::Claim;
 use folkmoot_base::rules::route::Stage;
@@ -23,6 +23,8 @@ pub(in crate::world) struct StageState {
     pub stage: StageId,
     /// Its row of [`Seats`].
     pub row: usize,
+    /// The row that stands for this stage of its kind, whoever proposes and in whichever version.
+    pub shared_row: usize,
     /// Whether it has opened and not ended.
     pub live: bool,
     pub opened: Tick,
@@ -94,6 +96,7 @@ impl StageState {
         *self = StageState {
             stage: id,
             row,
+            shared_row: seats.shared_row(row),
             live: true,
             opened: now,
             closes: end_of(now, mechanism.wakes(), *lapses_after).min(round_ends),
@@ -125,8 +128,8 @@ impl StageState {
     fn empty(weight: Arc<WeightTable>, run_of: Vec<u32>) -> StageState {
         with_defaults!(StageState {
             stage: StageId(0), closes: Tick::NEVER, latest: Tick::NEVER, only_no_from: Tick::NEVER, weight, run_of;
-            row, live, opened, stopped, touched, tabled, has_deputies, for_hat, by_group, takes_vetoes, chosen, ballots, claim, memory,
-            accusers, took_part,
+            row, shared_row, live, opened, stopped, touched, tabled, has_deputies, for_hat, by_group, takes_vetoes, chosen,
+            ballots, claim, memory, accusers, took_part,
             electorate, count, own_ballots, objections, pending, groups, mandates, expected
         })
     }
@@ -152,6 +155,30 @@ impl StageState {
     /// Days of reading that the stage has had on the morning of `day`.
     pub fn had(&self, day: Tick) -> Ticks {
         day.min(self.stopped).since(self.opened)
+    }
+
+    /// Returns whether the stage is open, and something has happened in it since this was last asked.
+    pub fn take_change(&mut self) -> bool {
+        self.live && std::mem::take(&mut self.touched)
+    }
+
+    /// Other weights count. The stage must be counted anew afterwards.
+    pub fn reweigh(&mut self, weight: Arc<WeightTable>) {
+        self.weight = weight;
+    }
+
+    /// Notes whether the proposer has staked the bond for its claim.
+    pub fn note_claim(&mut self, is_made: bool) {
+        self.claim.is_missing = !is_made;
+    }
+
+    /// Somebody has answered the claim that stood, so the window for answers begins again.
+    pub fn note_answer(&mut self, now: Tick, window: Ticks, patience: Option<Ticks>) {
+        self.claim.answers += 1;
+        // What is said in the evening has all of its days from the next morning on.
+        self.claim.since = now.since(self.opened) + Ticks(1);
+        self.closes = end_of(self.opened, Some(self.claim.since + window), patience);
+        self.touched = true;
     }
 }
 

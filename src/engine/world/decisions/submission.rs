@@ -1,17 +1,14 @@
-//! Generates streams of ideas and submits some as proposals.
+//! Generates streams of ideas .
 //!
 #![doc = include_str!("../../description/proposals.md")]
 
-use crate::event::Event;
+use super::motions::Motion;
 use crate::scenario::{Dates, MOST_MONEY, Scenario, Source};
-use crate::world::World;
-use crate::world::attention::reading::JudgementContext;
-use crate::world::attention::scrutiny::Scrutiny;
-use crate::world::decisions::{motions::Motion, motions::Stance, slot::Slot};
-use crate::world::members::seat_run::SeatRun;
+use crate::world::bodies::seat_run::SeatRun;
+use crate::world::{Attack, Bodies, Decisions, Members, Run, Work};
 use folkmoot_base::dice::{Dice, Key, Lineage, Purpose, Stream, axes};
 use folkmoot_base::math;
-use folkmoot_base::units::{GroupId, MAX_AXES, Money, PartyId, Point, ProposalId, SourceId, Tick};
+use folkmoot_base::units::{GroupId, MAX_AXES, Money, PartyId, Point, SourceId};
 
 /// How far a stream of ideas has come.
 #[derive(Clone, Debug)]
@@ -116,6 +113,9 @@ pub struct Idea {
     pub(in crate::world) motion: Option<Motion>,
 }
 
+/// Merit of a proposal that only uses up attention: it does no harm.
+const DECOY_MERIT: f64 = 0.1;
+
 impl Idea {
     /// The same idea made smaller: cost and course step shrink by `factor`, 0 to 1.
     pub fn shaded(mut self, factor: f64) -> Idea {
@@ -127,20 +127,49 @@ impl Idea {
     }
 }
 
-impl World<'_> {
+impl Decisions<'_> {
+    /// Returns the adversary's idea of this number in a source.
+    pub fn draw_attack_idea(
+        &mut self,
+        run: &Run,
+        (id, number): (SourceId, u32),
+        proposer: PartyId,
+        cost: Money,
+        diverted: Money,
+    ) -> Idea {
+        let source = &run.in_force.sources[id.idx()];
+        let arrivals = &mut self.arrivals[id.idx()];
+        let mut draw = |purpose| arrivals.draw_uniform(purpose, number);
+        let merit = if diverted == Money(0) { DECOY_MERIT } else { source.merit.drawn(|| draw(Purpose::Merit)) };
+        Idea {
+            source: id,
+            lineage: Lineage::of(source.key, number),
+            arrival_number: number,
+            merit,
+            proposer,
+            cost,
+            size: cost.major() / run.in_force.value.size_one(),
+            risk: source.risk.drawn(|| draw(Purpose::Risk)).max(0.0),
+            step: Point::default(),
+            step_fraction: 0.0,
+            motion: None,
+            shared_error: math::normal_quantile(draw(Purpose::SharedError)),
+        }
+    }
+
     /// Sets every stream to its first idea.
-    pub(in crate::world) fn restart_idea_streams(&mut self) {
-        for source in &self.scenario.sources {
-            let mut rngs = IdeaRandomStreams::for_source(&self.rng, source.key);
-            let next_time = rngs.arrival_time(self.scenario, source, 0, 0.0);
+    pub(super) fn restart_idea_streams(&mut self, run: &Run) {
+        for source in &run.in_force.sources {
+            let mut rngs = IdeaRandomStreams::for_source(&run.rng, source.key);
+            let next_time = rngs.arrival_time(run.in_force, source, 0, 0.0);
             self.arrivals.push(Arrivals { rngs, next_id: 0, next_time, paused_gap: None, n_encountered: (0, 0) });
         }
     }
 
     /// Other rules are in force from this morning. A new rate rescales the time to the next idea, so ideas keep their numbers.
-    pub(in crate::world) fn rescale_arrivals(&mut self, before: &Scenario) {
-        let (now, days) = (f64::from(self.now.0), before.clock.days_per_tick());
-        for ((arrivals, old), new) in self.arrivals.iter_mut().zip(&before.sources).zip(&self.scenario.sources) {
+    pub fn rescale_arrivals(&mut self, run: &Run, before: &Scenario) {
+        let (now, days) = (f64::from(run.now.0), before.clock.days_per_tick());
+        for ((arrivals, old), new) in self.arrivals.iter_mut().zip(&before.sources).zip(&run.in_force.sources) {
             if let Some(dates) = &new.dates {
                 arrivals.next_time = next_date(dates, now);
                 continue;
@@ -160,44 +189,48 @@ impl World<'_> {
     }
 
     /// Returns whether any source has an idea in this tick.
-    pub(crate) fn has_due_ideas(&self) -> bool {
-        self.arrivals.iter().any(|arrivals| arrivals.next_time < f64::from(self.now.0 + 1))
+    pub fn has_due_ideas(&self, run: &Run) -> bool {
+        self.arrivals.iter().any(|arrivals| arrivals.next_time < f64::from(run.now.0 + 1))
     }
 
-    /// The source's next idea if it comes in this tick.
-    #[inline(never)]
-    pub(crate) fn next_idea(&mut self, source: SourceId) -> Option<Idea> {
-        loop {
-            let Arrivals { rngs, next_id: next, next_time, .. } = &mut self.arrivals[source.idx()];
-            if *next_time >= f64::from(self.now.0 + 1) {
-                return None;
-            }
-            let number = *next;
-            *next += 1;
-            *next_time = rngs.arrival_time(self.scenario, &self.scenario.sources[source.idx()], *next, *next_time);
-            if let Some(idea) = self.draw_idea(source, number) {
-                return Some(idea);
-            }
+    /// Returns the number of the source's next idea, if that comes in this tick.
+    pub fn take_due_arrival(&mut self, run: &Run, source: SourceId) -> Option<u32> {
+        let Arrivals { rngs, next_id: next, next_time, .. } = &mut self.arrivals[source.idx()];
+        if *next_time >= f64::from(run.now.0 + 1) {
+            return None;
         }
+        let number = *next;
+        *next += 1;
+        *next_time = rngs.arrival_time(run.in_force, &run.in_force.sources[source.idx()], *next, *next_time);
+        Some(number)
     }
 
     /// `None` when nobody is left to have it.
-    fn draw_idea(&mut self, id: SourceId, number: u32) -> Option<Idea> {
-        let scenario = self.scenario;
-        let World { seats, parties, teams, ideal_points, position, arrivals, adversary, .. } = self;
+    pub fn draw_idea(
+        &mut self,
+        run: &Run,
+        (members, bodies, work, attack): (&Members, &Bodies, &Work, &Attack),
+        id: SourceId,
+        number: u32,
+    ) -> Option<Idea> {
+        let scenario = run.in_force;
+        let seats = &bodies.seats;
+        let Members { table: parties, ideal_points, .. } = members;
+        let Work { cells: teams, position, .. } = work;
+        let arrivals = &mut self.arrivals;
         let source = &scenario.sources[id.idx()];
         let mut draw = |purpose| arrivals[id.idx()].rngs.draw_uniform(purpose, number);
         let cost = Money((source.cost.drawn(|| draw(Purpose::Cost)).clamp(0.0, MOST_MONEY) * Money::MAJOR as f64) as u64);
         let size = cost.major() / scenario.value.size_one();
-        if source.own_body != source.body && !seats.chairs(source.own_body).any(|party| parties.active[party.idx()]) {
+        if source.own_body != source.body && !seats.chairs(source.own_body).any(|party| parties.active()[party.idx()]) {
             return None;
         }
-        let is_seated = |run: &&SeatRun| scenario.bodies[source.body.idx()].groups.contains(&GroupId::at(run.group));
-        let members: u32 = seats.runs(source.body).iter().filter(is_seated).map(|run| run.len).sum();
-        let chosen = (draw(Purpose::Proposer) * f64::from(members)) as usize;
+        let is_seated = |seat_run: &&SeatRun| scenario.bodies[source.body.idx()].groups.contains(&GroupId::at(seat_run.group));
+        let n_members: u32 = seats.runs(source.body).iter().filter(is_seated).map(|seat_run| seat_run.len).sum();
+        let chosen = (draw(Purpose::Proposer) * f64::from(n_members)) as usize;
         let bars_thieves = scenario.kinds[source.kind.idx()].admission.bars_thieves;
-        let circle = seats.members(source.body).cycle().skip(chosen).take(members as usize);
-        let proposer = { circle }.find(|party| parties.active[party.idx()] && !(bars_thieves && adversary.is_exposed(*party)))?;
+        let circle = seats.members(source.body).cycle().skip(chosen).take(n_members as usize);
+        let proposer = { circle }.find(|party| parties.active()[party.idx()] && !(bars_thieves && attack.is_exposed(*party)))?;
         let target = match source.cell().filter(|_| source.own_body == source.body) {
             Some(cell) => teams[cell.idx()].position,
             None => ideal_points.of(proposer),
@@ -229,103 +262,5 @@ impl World<'_> {
                 _ => math::normal_quantile(draw(Purpose::SharedError)),
             },
         })
-    }
-
-    /// An idea that its owner does not like stays where it is.
-    pub(crate) fn withhold_idea(&mut self, idea: &Idea) {
-        self.events.push(Event::KeptBack(idea.source));
-    }
-
-    /// An idea becomes a proposal and enters its route this morning.
-    ///
-    /// * `diverted`: part of its cost that would go where it should not.
-    /// * `adversary`: whether the adversary chose it.
-    pub(crate) fn submit_proposal(&mut self, idea: &Idea, diverted: Money, adversary: bool) -> ProposalId {
-        let scenario = self.scenario;
-        let proposal = ProposalId::at(self.proposals.count());
-        let source = &scenario.sources[idea.source.idx()];
-        let course_worth = self.position.worth_of(&idea.step);
-        // A hollow package delivers what the rest of its money pays for. It is harmful whatever that is, by as much as it loses.
-        let hollow = if diverted > Money(0) { diverted.major() / idea.cost.major() } else { 0.0 };
-        let (merit, loss) = (idea.merit * (1.0 - hollow), scenario.value.diversion_loss.0 * hollow);
-        let worth = if diverted > Money(0) { -loss.max(f64::MIN_POSITIVE) } else { merit + course_worth };
-        let (worth, Scrutiny { stakes, payer_stakes, need, strain }, obstructed) = match idea.motion {
-            // A motion counts as neither good nor harmful.
-            Some(motion) => (0.0, Scrutiny::ROUTINE, motion.insiders == Stance::Oppose),
-            None => (worth, self.scrutiny(source, idea.cost, idea.proposer), self.try_obstruct_proposal(idea.proposer)),
-        };
-
-        let doubt = if idea.motion.is_some() { 0.0 } else { self.initial_doubt(idea.proposer) };
-        let interest = self.draw_interest(idea.lineage);
-        let table = &mut self.proposals;
-        table.source.push(idea.source);
-        table.version.push(self.root.route_version(self.version, source.kind));
-        table.lineage.push(idea.lineage);
-        table.arrival.push(idea.arrival_number);
-        table.proposer.push(idea.proposer);
-        table.cost.push(idea.cost);
-        table.size.push(idea.size);
-        table.stakes.push(stakes);
-        table.payer_stakes.push(payer_stakes);
-        table.strain.push(strain);
-        table.need.push(need / interest);
-        table.interest.push(interest);
-        table.doubt.push(doubt);
-        table.shared_error.push(idea.shared_error);
-        table.told.push(false);
-        table.suspected.push(false);
-        table.merit.push(merit);
-        table.loss.push(loss);
-        table.risk.push(idea.risk);
-        table.step.push(idea.step);
-        table.pull.push(idea.step_fraction);
-        table.origin.push(*self.position.course());
-        table.worth.push(worth);
-        table.first_worth.push(worth);
-        table.submitted.push(self.now);
-        table.delivered.push(0.0);
-        table.revisions.push(0);
-        table.local.push(true);
-        table.diverted.push(diverted);
-        table.stolen.push(Money(0));
-        table.subject.push(idea.motion.map(|motion| motion.subject));
-        table.adversary.push(adversary);
-        table.obstructed.push(obstructed);
-        table.adversary_decisive.push(false);
-        table.outcome.push(None);
-        table.decided.push(Tick::NEVER);
-        table.completed.push(Tick::NEVER);
-
-        let slot = self.allocate_slot(proposal);
-        self.proposals.slot.push(slot);
-        self.states[slot.idx()].motion = idea.motion;
-        self.inform_originators(slot);
-        if let Some(cell) = source.cell() {
-            self.teams[cell.idx()].waiting += 1;
-        }
-        self.events.push(Event::Submitted(proposal));
-        self.events.extend(self.is_urgent(proposal).then_some(Event::Urgent(proposal)));
-        self.admit_or_enqueue(proposal);
-        proposal
-    }
-
-    /// Whoever brings a proposal forward knows it, and so do the adversary's insiders if they are to support or oppose it.
-    fn inform_originators(&mut self, slot: Slot) {
-        let at = self.states[slot.idx()].proposal.idx();
-        self.inform_party(slot, self.proposals.proposer[at]);
-        let is_supported = self.states[slot.idx()].motion.is_some_and(|motion| motion.insiders == Stance::Support);
-        if self.proposals.adversary[at] || self.proposals.obstructed[at] || is_supported {
-            for p in 0..self.parties.bought.len() {
-                if self.parties.bought[p] {
-                    self.inform_party(slot, PartyId::at(p));
-                }
-            }
-        }
-    }
-
-    /// A party knows a proposal that is new without having to read it.
-    pub(in crate::world) fn inform_party(&mut self, slot: Slot, party: PartyId) {
-        let World { scenario, states, rng: dice, parties, proposals, .. } = self;
-        JudgementContext { scenario, dice, parties, proposals }.read(&mut states[slot.idx()], party);
     }
 }

@@ -3,7 +3,7 @@
 use crate::event::{Event, Outcome};
 use crate::reuse::reusable;
 use crate::scenario::Pays;
-use crate::world::World;
+use crate::world::{Decisions, Evolution, Run};
 use folkmoot_base::units::{Tick, Ticks};
 
 /// The days on which things happened, in order.
@@ -32,10 +32,12 @@ impl Chronicle {
     }
 }
 
-impl World<'_> {
+impl Evolution {
     /// Takes in the day's events.
-    pub(super) fn update_chronicle(&mut self) {
-        let World { root, chronicle, events, proposals, now, .. } = self;
+    pub fn update_chronicle(&mut self, run: &Run, events: &[Event], decisions: &Decisions) {
+        let Run { day_zero: root, now, .. } = run;
+        let chronicle = &mut self.chronicle;
+        let proposals = &decisions.proposals;
         for event in events {
             match *event {
                 Event::Discovered(_) => {
@@ -43,16 +45,16 @@ impl World<'_> {
                 }
                 Event::Left(_, reason, _) if reason.counts_as_exit() => chronicle.exits.push(*now),
                 Event::Completed(..) => chronicle.completed.push(*now),
-                Event::Decided(proposal, outcome) if proposals.subject[proposal.idx()].is_none() => {
+                Event::Decided(proposal, outcome) if proposals.subject()[proposal.idx()].is_none() => {
                     let at = proposal.idx();
-                    chronicle.decisions.push((*now, now.since(proposals.submitted[at])));
-                    chronicle.suspected.extend((outcome != Outcome::Executed && proposals.suspected[at]).then_some(*now));
+                    chronicle.decisions.push((*now, now.since(proposals.submitted()[at])));
+                    chronicle.suspected.extend((outcome != Outcome::Executed && proposals.suspected()[at]).then_some(*now));
                 }
                 _ => {}
             }
             if let Event::Decided(proposal, _) | Event::Released(proposal, _) = *event {
-                let is_purchase = root.sources[proposals.source[proposal.idx()].idx()].pays == Pays::AtOnce;
-                chronicle.completed.extend((is_purchase && proposals.completed[proposal.idx()] == *now).then_some(*now));
+                let is_purchase = root.sources[proposals.source()[proposal.idx()].idx()].pays == Pays::AtOnce;
+                chronicle.completed.extend((is_purchase && proposals.completed()[proposal.idx()] == *now).then_some(*now));
             }
         }
     }

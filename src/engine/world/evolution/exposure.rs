@@ -1,10 +1,10 @@
 //! What members fear of a change: the largest sum that it would let somebody take, and how few people that would need. It depends
 //! on the rules and the members alone, and not on who brings the motion or on any plan. Nothing here draws a random number.
 
-use super::forecast::binomial_below;
+use super::forecast::{Forecast, ForecastBuffers};
+use crate::behaviour::amendments::binomial_below;
 use crate::scenario::{Approvers, Kind, Limit, Scenario};
-use crate::world::World;
-use crate::world::attention::scrutiny::{strain, urgency};
+use crate::world::attention::scrutiny::{strain_under, urgency_under};
 use folkmoot_base::math;
 use folkmoot_base::rules::route::Next;
 use folkmoot_base::rules::{Asks, Ending, GroupFacts, Mechanism, Stage};
@@ -46,39 +46,40 @@ fn largest_under(limit: Option<Limit>) -> Option<Money> {
     limit?.largest_cost()
 }
 
-impl World<'_> {
+impl Forecast<'_> {
     /// Returns what members hold against going from one version to another, in units of merit. To expose all the money for certain
     /// is as bad as to ask for all of it.
-    pub(super) fn fear_of_exposure(&mut self, versions: [VersionId; 2]) -> f64 {
-        let fear_of_all = strain(self.scenario, 1.0);
-        if !self.treasury.is_limited() || self.treasury.at_hand() == Money(0) || fear_of_all <= 0.0 {
+    pub fn fear_of_exposure(&self, versions: [VersionId; 2], ForecastBuffers { groups, .. }: &mut ForecastBuffers) -> f64 {
+        let fear_of_all = strain_under(self.run.in_force, 1.0);
+        if !self.finance.treasury.is_limited() || self.finance.treasury.at_hand() == Money(0) || fear_of_all <= 0.0 {
             return 0.0;
         }
-        let mut groups = std::mem::take(&mut self.forecast.groups);
-        let [old, new] = versions.map(|version| self.root.version(version));
+
+        let [old, new] = versions.map(|version| self.run.day_zero.version(version));
         let mut largest_rise = 0.0_f64;
         for (old_kind, new_kind) in old.kinds.iter().zip(&new.kinds).filter(|(_, kind)| kind.moves_money) {
             let bodies = (0..new.bodies.len()).map(BodyId::at);
             for body in bodies.clone().filter(|body| new_kind.admission.is_open_to(*body)) {
-                let after = self.exposure(Channel { rules: new, kind: new_kind, body }, &mut groups);
+                let after = self.exposure(Channel { rules: new, kind: new_kind, body }, groups);
                 // A body that could not ask before is compared with those that could.
                 let could_ask = |body: BodyId| old_kind.admission.is_open_to(body);
                 let peers = bodies.clone().filter(|peer| if could_ask(body) { *peer == body } else { could_ask(*peer) });
-                let before = peers.map(|body| self.exposure(Channel { rules: old, kind: old_kind, body }, &mut groups));
+                let before = peers.map(|body| self.exposure(Channel { rules: old, kind: old_kind, body }, groups));
                 let rise = after - before.fold(0.0, f64::max);
-                let distrust = self.proposers(new, body).map(|party| self.parties.distrust[party.idx()]).fold(0.0, f64::max);
+                let distrust =
+                    self.proposers(new, body).map(|party| self.members.table.distrust()[party.idx()]).fold(0.0, f64::max);
                 largest_rise = largest_rise.max(rise * (1.0 + distrust));
             }
         }
-        self.forecast.groups = groups;
+
         fear_of_all * largest_rise
     }
 
     /// Returns the members of a body under some rules.
     fn proposers<'a>(&'a self, rules: &'a Scenario, body: BodyId) -> impl Iterator<Item = PartyId> + 'a {
         let is_elected = rules.bodies[body.idx()].elected.is_some();
-        let members = rules.bodies[body.idx()].groups.iter().flat_map(|group| self.members_of(*group));
-        members.filter(move |party| !is_elected || self.holds_office(*party, body))
+        let members = rules.bodies[body.idx()].groups.iter().flat_map(|group| self.members.members_of(self.run, *group));
+        members.filter(move |party| !is_elected || self.bodies.holds_office(self.run, self.members, *party, body))
     }
 
     /// Returns the largest product of a share of the money at hand and the risk that one request takes it.
@@ -89,7 +90,7 @@ impl World<'_> {
         let limits = channel.rules.bodies.iter().map(|body| largest_under(body.limit));
         let tops = guards.chain(limits).flatten().filter(|top| *top < most).chain([most]);
         let exposed = |cost: Money| {
-            let share = cost.major() / self.treasury.at_hand().major();
+            let share = cost.major() / self.finance.treasury.at_hand().major();
             share * self.risk_of_theft(channel, (cost, share), groups)
         };
         tops.filter(|cost| channel.is_within_approvers_limit(*cost)).map(exposed).fold(0.0, f64::max)
@@ -98,8 +99,8 @@ impl World<'_> {
     /// Returns the most that one request could be paid, whoever approves it.
     fn largest_request(&self, Channel { rules, kind, body }: Channel) -> Money {
         let reserve = rules.organisation.treasury.reserve.filter(|_| !kind.uses_reserve).unwrap_or_default();
-        let spendable = Money(self.treasury.at_hand().0.saturating_sub(reserve.0));
-        let wallet = rules.bodies[body.idx()].wallet.map(|wallet| wallet.amount.max(self.treasury.wallet_of(body)));
+        let spendable = Money(self.finance.treasury.at_hand().0.saturating_sub(reserve.0));
+        let wallet = rules.bodies[body.idx()].wallet.map(|wallet| wallet.amount.max(self.finance.treasury.wallet_of(body)));
         let of_cell = rules.cells.iter().find(|cell| cell.body == body).and_then(|cell| cell.limit);
         [wallet, largest_under(kind.limit), largest_under(of_cell)].into_iter().flatten().fold(spendable, Money::min)
     }
@@ -110,12 +111,13 @@ impl World<'_> {
         let is_team = self.proposers(rules, own).nth(MAX_TEAM_SIZE).is_none() || rules.cells.iter().any(|cell| cell.body == own);
         let is_own = |party: &PartyId| {
             let body = &rules.bodies[own.idx()];
-            body.groups.contains(&self.parties.group[party.idx()]) && (body.elected.is_none() || self.holds_office(*party, own))
+            body.groups.contains(&self.members.table.group()[party.idx()])
+                && (body.elected.is_none() || self.bodies.holds_office(self.run, self.members, *party, own))
         };
         let (mut risk, mut most_insiders) = (1.0, 1);
         for stage in channel.stages(cost).filter(|stage| !matches!(stage.on_block, Next::Continue | Next::Accept)) {
             let Some(body) = stage.decider.body(own).filter(|_| stage.mechanism.asks() != Asks::Nothing) else { continue };
-            let (n_seats, reach) = self.seats_and_reach(rules, (stage, body), 1.0 / urgency(rules, share, 0.0));
+            let (n_seats, reach) = self.seats_and_reach(rules, (stage, body), 1.0 / urgency_under(rules, share, 0.0));
             let n_to_stop = self.n_to_stop(rules, (stage, body), (n_seats, reach), groups);
             let n_to_pass = (n_seats + 1).saturating_sub(n_to_stop).min(self.fewest_holders_of_majority(rules, (stage, body)));
             let n_own = self.would_sit(rules, (stage, body)).filter(is_own).take(if is_team { usize::MAX } else { 1 }).count();

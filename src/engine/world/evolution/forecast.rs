@@ -1,25 +1,17 @@
 //! What members expect of a change: what it would have done to recent proposals, and to their own say. Only direct effects count,
 //! and only what members have seen. Nothing here draws a random number or changes the run.
 
+use crate::behaviour;
+use crate::behaviour::amendments::Treatment;
 use crate::scenario::{Scenario, Source, has_deadline};
-use crate::world::World;
-use crate::world::decisions::slot::Slot;
-use folkmoot_base::math;
+use crate::world::{Attention, Bodies, Decisions, Finance, Members, Run};
 use folkmoot_base::rules::weight::Totals;
 use folkmoot_base::rules::{Asks, Count, Facts, GroupFacts, Mechanism, Route, Side, Stage, Verdict};
 use folkmoot_base::units::{BodyId, Money, PartyId, Ticks, VersionId, Weight};
 use std::ops::Range;
 
-/// How far back members look, in days; assumed, as are the following.
+/// How far back members look, in days; assumed.
 const MEMORY_DAYS: f64 = 180.0;
-/// What a theft loses, and what honest work gains, per unit of size, in units of merit.
-pub(super) const THEFT_LOSS: f64 = 2.5;
-const HONEST_GAIN: f64 = 0.9;
-/// Probability that a reader opposes a theft, and an honest proposal.
-const OPPOSES_THEFT: f64 = 0.5;
-const OPPOSES_HONEST: f64 = 0.02;
-/// Largest effect that members credit a change with, in units of merit.
-const MAX_EFFECT: f64 = 2.0;
 
 /// Kept for its buffers: whoever needs one fills it first.
 #[derive(Default)]
@@ -27,18 +19,23 @@ pub(in crate::world) struct ForecastBuffers {
     pub(super) groups: Vec<GroupFacts>,
     /// By party, its largest vote share on the way of one proposal.
     shares: Vec<f64>,
+    /// By party, what a change would do to its say.
+    gains: Vec<f64>,
 }
 
-/// What a route does to one proposal.
+/// What members know when they judge a change.
 #[derive(Clone, Copy)]
-struct Treatment {
-    /// Probability that it is stopped, if it is a theft and if it is honest.
-    stops: [f64; 2],
-    days: f64,
+pub(in crate::world) struct Forecast<'w> {
+    pub run: &'w Run<'w>,
+    pub members: &'w Members,
+    pub bodies: &'w Bodies,
+    pub decisions: &'w Decisions<'w>,
+    pub attention: &'w Attention,
+    pub finance: &'w Finance,
 }
 
 /// Returns whether two routes do the same to a proposal of this cost.
-pub(super) fn is_same_way(routes: [&Route; 2], cost: Money) -> bool {
+pub(in crate::world) fn is_same_way(routes: [&Route; 2], cost: Money) -> bool {
     let [one, other] = routes.map(|route| {
         route.iter().filter(move |stage| stage.guard.only_escalated || stage.guard.holds(cost)).map(|stage| {
             let Stage { name, decider, mechanism, judge, at_meeting, recuses_proposer, recuses_beneficiaries, chair, .. } = stage;
@@ -59,50 +56,59 @@ fn way<'r>(rules: &'r Scenario, source: &Source, cost: Money) -> impl Iterator<I
     rules.kinds[source.kind.idx()].route.iter().filter(move |stage| stage.guard.holds(cost) && stage.optional.is_none())
 }
 
-impl World<'_> {
+impl Forecast<'_> {
     /// Returns the merit of going from one version to another, as judged by the proposals of the last months.
-    pub(super) fn forecast_effect(&mut self, versions: [VersionId; 2]) -> f64 {
-        let (organisation, mut groups) = (&self.scenario.organisation, std::mem::take(&mut self.forecast.groups));
+    pub fn effect(&self, versions: [VersionId; 2], ForecastBuffers { groups, .. }: &mut ForecastBuffers) -> f64 {
+        let organisation = &self.run.in_force.organisation;
         let effect = self.recent_rows().filter(|row| self.is_affected(versions, *row)).map(|row| {
-            let [old, new] = versions.map(|version| self.treatment(self.root.version(version), row, &mut groups));
-            let theft = if self.proposals.suspected[row] { 1.0 } else { organisation.vigilance.suspicion.value() };
-            let hindrance =
-                HONEST_GAIN * (new.stops[1] - old.stops[1]) + organisation.feelings.delay_per_day.0 * (new.days - old.days);
-            self.proposals.size[row] * (theft * THEFT_LOSS * (new.stops[0] - old.stops[0]) - (1.0 - theft) * hindrance)
+            let [old, new] = versions.map(|version| self.treatment(self.run.day_zero.version(version), row, groups));
+            let theft = if self.decisions.proposals.suspected()[row] { 1.0 } else { organisation.vigilance.suspicion.value() };
+            behaviour::amendments::effect_on_proposal(
+                self.decisions.proposals.size()[row],
+                theft,
+                [old, new],
+                organisation.feelings.delay_per_day.0,
+            )
         });
-        let effect = effect.sum::<f64>().clamp(-MAX_EFFECT, MAX_EFFECT);
-        self.forecast.groups = groups;
-        effect
+        behaviour::amendments::credited_effect(effect.sum())
     }
 
-    /// Tells the readers of a motion what going from one version to another would do to their say.
-    pub(super) fn forecast_say(&mut self, versions: [VersionId; 2], slot: Slot) {
-        let (mut gains, mut shares) =
-            (std::mem::take(&mut self.states[slot.idx()].say_gains), std::mem::take(&mut self.forecast.shares));
-        gains.resize(self.parties.group.len(), 0.0);
+    /// Returns, by party, what going from one version to another would do to its say, in units of merit.
+    pub fn say_gains<'b>(
+        &self,
+        versions: [VersionId; 2],
+        ForecastBuffers { gains, shares, .. }: &'b mut ForecastBuffers,
+    ) -> &'b [f64] {
+        gains.clear();
+        gains.resize(self.members.table.group().len(), 0.0);
         shares.resize(gains.len(), 0.0);
-        let total_cost: f64 = self.recent_rows().map(|row| self.proposals.cost[row].major()).sum();
-        for row in self.recent_rows().filter(|row| self.proposals.cost[*row] > Money(0) && self.is_affected(versions, *row)) {
-            let weight = self.scenario.organisation.feelings.say.0 * self.proposals.cost[row].major() / total_cost;
+        let total_cost: f64 = self.recent_rows().map(|row| self.decisions.proposals.cost()[row].major()).sum();
+        for row in
+            self.recent_rows().filter(|row| self.decisions.proposals.cost()[*row] > Money(0) && self.is_affected(versions, *row))
+        {
+            let weight =
+                self.run.in_force.organisation.feelings.say.0 * self.decisions.proposals.cost()[row].major() / total_cost;
             for (version, sign) in versions.into_iter().zip([-1.0, 1.0]) {
-                self.fill_vote_shares(self.root.version(version), row, &mut shares);
-                gains.iter_mut().zip(&shares).for_each(|(gain, share)| *gain += sign * weight * share);
+                self.fill_vote_shares(self.run.day_zero.version(version), row, shares);
+                gains.iter_mut().zip(&*shares).for_each(|(gain, share)| *gain += sign * weight * share);
             }
         }
-        (self.states[slot.idx()].say_gains, self.forecast.shares) = (gains, shares);
+        gains
     }
 
     /// Returns the rows of the ordinary proposals that members remember.
     fn recent_rows(&self) -> impl Iterator<Item = usize> + '_ {
-        let is_forgotten = |submitted: &_| self.root.clock.days(self.now.since(*submitted)) > MEMORY_DAYS;
-        let rows: Range<usize> = self.proposals.submitted.partition_point(is_forgotten)..self.proposals.count();
-        rows.filter(|row| self.proposals.subject[*row].is_none())
+        let is_forgotten = |submitted: &_| self.run.day_zero.clock.days(self.run.now.since(*submitted)) > MEMORY_DAYS;
+        let rows: Range<usize> =
+            self.decisions.proposals.submitted().partition_point(is_forgotten)..self.decisions.proposals.count();
+        rows.filter(|row| self.decisions.proposals.subject()[*row].is_none())
     }
 
     /// Returns whether two versions differ in the way of a proposal, or in a body on it.
     fn is_affected(&self, versions: [VersionId; 2], row: usize) -> bool {
-        let (source, cost) = (&self.root.sources[self.proposals.source[row].idx()], self.proposals.cost[row]);
-        let rules = versions.map(|version| self.root.version(version));
+        let (source, cost) =
+            (&self.run.day_zero.sources[self.decisions.proposals.source()[row].idx()], self.decisions.proposals.cost()[row]);
+        let rules = versions.map(|version| self.run.day_zero.version(version));
         let has_changed = |body: BodyId| {
             let [old, new] = rules.map(|rules| &rules.bodies[body.idx()]);
             let [then, now] =
@@ -114,10 +120,10 @@ impl World<'_> {
     }
 
     fn treatment(&self, rules: &Scenario, row: usize, groups: &mut Vec<GroupFacts>) -> Treatment {
-        let source = &rules.sources[self.proposals.source[row].idx()];
+        let source = &rules.sources[self.decisions.proposals.source()[row].idx()];
         let own_cell = source.cell().map(|_| source.own_body);
         let (mut passes, mut days) = ([1.0; 2], 0.0);
-        for stage in way(rules, source, self.proposals.cost[row]) {
+        for stage in way(rules, source, self.decisions.proposals.cost()[row]) {
             let body = stage.decider.body(source.own_body);
             if body.is_some() && body == own_cell {
                 continue;
@@ -126,13 +132,12 @@ impl World<'_> {
             let clock = stage.mechanism.clock().or(stage.mechanism.wakes()).unwrap_or_default();
             days += meets.map_or(rules.clock.days(clock), |meets| meets.mean_wait_days(rules.clock));
             let Some(body) = body.filter(|_| stage.mechanism.asks() != Asks::Nothing) else { continue };
-            let (n_seats, reach) = self.seats_and_reach(rules, (stage, body), self.proposals.need[row]);
+            let (n_seats, reach) = self.seats_and_reach(rules, (stage, body), self.decisions.proposals.need()[row]);
             let needed = self.n_to_stop(rules, (stage, body), (n_seats, reach), groups);
-            for (passes, opposes) in passes.iter_mut().zip([OPPOSES_THEFT, OPPOSES_HONEST]) {
-                *passes *= binomial_below(n_seats, reach * opposes, needed);
-            }
+            let in_stage = behaviour::amendments::chances_to_pass(n_seats, reach, needed);
+            passes = [passes[0] * in_stage[0], passes[1] * in_stage[1]];
         }
-        Treatment { stops: passes.map(|passes| 1.0 - passes), days }
+        Treatment { stops_theft: 1.0 - passes[0], stops_honest: 1.0 - passes[1], days }
     }
 
     /// Returns those who would hold a seat in a stage of a body under some rules, with the members as they are now.
@@ -142,14 +147,16 @@ impl World<'_> {
         (stage, body): (&Stage, BodyId),
     ) -> impl Iterator<Item = PartyId> + Clone + use<'a> {
         let (is_elected, is_alone) = (rules.bodies[body.idx()].elected.is_some(), stage.mechanism.is_alone());
-        let members = rules.bodies[body.idx()].groups.iter().flat_map(|group| self.members_of(*group));
-        members.filter(move |party| !is_elected || self.holds_office(*party, body)).take(if is_alone { 1 } else { usize::MAX })
+        let members = rules.bodies[body.idx()].groups.iter().flat_map(|group| self.members.members_of(self.run, *group));
+        members
+            .filter(move |party| !is_elected || self.bodies.holds_office(self.run, self.members, *party, body))
+            .take(if is_alone { 1 } else { usize::MAX })
     }
 
     /// Returns the seats of a stage, and the share of them who would read in time a proposal that takes `need` items.
     pub(super) fn seats_and_reach(&self, rules: &Scenario, (stage, body): (&Stage, BodyId), need: f64) -> (u32, f64) {
         let reads_in_time = |party: PartyId| {
-            let (group, body) = (&rules.groups[self.parties.group[party.idx()].idx()], &rules.bodies[body.idx()]);
+            let (group, body) = (&rules.groups[self.members.table.group()[party.idx()].idx()], &rules.bodies[body.idx()]);
             match (
                 body.meets.as_ref().filter(|_| stage.at_meeting),
                 group.turnout,
@@ -157,7 +164,9 @@ impl World<'_> {
             ) {
                 (Some(meets), ..) => group.attendance(body, meets).value(),
                 (None, Some(turnout), _) if has_deadline(stage) => turnout.value(),
-                (None, _, Some(window)) => 1.0 - math::exp(-self.reading_queue.rate_of(party) * f64::from(window.0) / need),
+                (None, _, Some(window)) => {
+                    behaviour::attention::chance_to_read(self.attention.reading_queue.rate_of(party), f64::from(window.0), need)
+                }
                 (None, _, None) => 1.0,
             }
         };
@@ -190,7 +199,7 @@ impl World<'_> {
             let mut left = opponents;
             groups.clear();
             groups.extend(rules.bodies[body.idx()].groups.iter().map(|group| {
-                let size = members.clone().map(|party| u32::from(self.parties.group[party.idx()] == *group)).sum::<u32>();
+                let size = members.clone().map(|party| u32::from(self.members.table.group()[party.idx()] == *group)).sum::<u32>();
                 let against = left.min(size);
                 left -= against;
                 GroupFacts {
@@ -221,9 +230,11 @@ impl World<'_> {
 
     /// Fills in every party's largest vote share on the way of a proposal.
     fn fill_vote_shares(&self, rules: &Scenario, row: usize, shares: &mut [f64]) {
-        let source = &rules.sources[self.proposals.source[row].idx()];
+        let source = &rules.sources[self.decisions.proposals.source()[row].idx()];
         shares.fill(0.0);
-        for stage in way(rules, source, self.proposals.cost[row]).filter(|stage| stage.mechanism.asks() != Asks::Nothing) {
+        for stage in
+            way(rules, source, self.decisions.proposals.cost()[row]).filter(|stage| stage.mechanism.asks() != Asks::Nothing)
+        {
             let Some(body) = stage.decider.body(source.own_body) else { continue };
             let weights = self.vote_weights(stage, self.would_sit(rules, (stage, body)));
             let total = weights.clone().map(|(_, weight)| weight.0).sum::<u64>().max(1) as f64;
@@ -237,37 +248,9 @@ impl World<'_> {
         stage: &Stage,
         members: impl Iterator<Item = PartyId> + Clone + 'a,
     ) -> impl Iterator<Item = (PartyId, Weight)> + Clone + 'a {
-        let holdings = move |party: PartyId| self.parties.holdings(party.idx(), self.root.per_hundredth);
+        let holdings = move |party: PartyId| self.members.table.holdings(party.idx(), self.run.day_zero.per_hundredth);
         let (weighting, mut totals) = (stage.mechanism.weighting(), Totals::default());
         members.clone().for_each(|party| totals.add(&holdings(party)));
         members.map(move |party| (party, weighting.uncapped(&holdings(party), &totals)))
-    }
-}
-
-/// Returns the probability that fewer than `k` of `n` do something that each does with probability `p`, which is below 1.
-pub(super) fn binomial_below(n: u32, p: f64, k: u32) -> f64 {
-    if k == 0 || k > n || p <= 0.0 {
-        return f64::from(k > 0);
-    }
-    // In logarithms, because the first terms of a large body underflow.
-    let (mut log_term, log_odds) = (f64::from(n) * math::ln(1.0 - p), math::ln(p / (1.0 - p)));
-    let mut sum = 0.0;
-    for i in 0..k {
-        sum += math::exp(log_term);
-        log_term += log_odds + math::ln(f64::from(n - i) / f64::from(i + 1));
-    }
-    sum.min(1.0)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_lower_tail_agrees_with_the_binomial_distribution() {
-        for (n, p, k) in [(6, 0.25, 2), (6, 0.25, 0), (6, 0.25, 7), (0, 0.5, 1), (1, 0.5, 1), (30_000, 0.3, 9_050)] {
-            let expected = 1.0 - folkmoot_base::theory::binomial::at_least(n, p, k);
-            assert!((binomial_below(n, p, k) - expected).abs() < 1e-8, "{n} {p} {k}");
-        }
     }
 }

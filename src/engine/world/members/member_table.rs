@@ -1,12 +1,13 @@
 //! The table of members: one row per seat-holder, in group order.
 
+use crate::behaviour::judgement::Judging;
 use crate::world::columns::columns;
 use folkmoot_base::rules::weight::Holding;
 use folkmoot_base::units::{GroupId, Money, PartyId, Weight};
 
 columns! {
     /// One row per party, by [`folkmoot_base::units::PartyId`]. Parties of a group are consecutive.
-    Parties {
+    MemberTable {
         /// Group.
         group: GroupId,
         /// Squared distance of the course from its ideal point.
@@ -42,7 +43,7 @@ columns! {
     }
 }
 
-impl Parties {
+impl MemberTable {
     /// The insiders who are there, or all others who are.
     pub(in crate::world) fn on_side(&self, insiders: bool) -> impl Iterator<Item = usize> {
         (0..self.active.len()).filter(move |p| self.active[*p] && self.bought[*p] == insiders)
@@ -93,17 +94,39 @@ impl Parties {
             self.purse[party.idx()] -= amount;
         }
     }
-}
 
-/// How a party judges what it reads. One row, since whoever judges needs all of it.
-#[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Judging {
-    /// Weight of what was read against what was expected, 0 (knows nothing) to 1 (knows all).
-    pub grasp: f64,
-    /// Standard deviation of a judgement's error, units of merit.
-    pub blur: f64,
-    /// What unfamiliarity costs a proposal in this party's eyes, units of merit.
-    pub unease: f64,
-    /// How bad a proposal must look before the party objects, units of merit.
-    pub theta: f64,
+    /// A party begins or ceases to work for the adversary.
+    pub(in crate::world) fn set_insider(&mut self, party: PartyId, is_insider: bool) {
+        self.bought[party.idx()] = is_insider;
+    }
+
+    /// A party joins the protest, or leaves it.
+    pub(in crate::world) fn toggle_protest(&mut self, party: PartyId) {
+        self.protests[party.idx()] ^= true;
+    }
+
+    /// A party protests no more.
+    pub(in crate::world) fn end_protest(&mut self, party: PartyId) {
+        self.protests[party.idx()] = false;
+    }
+
+    /// Lends the distrust of a party to `Attitudes`.
+    pub(in crate::world) fn distrust_mut(&mut self, party: PartyId) -> &mut f64 {
+        &mut self.distrust[party.idx()]
+    }
+
+    /// Lends a party's satisfaction to `Attitudes`.
+    pub(in crate::world) fn satisfaction_mut(&mut self, party: PartyId) -> &mut f64 {
+        &mut self.satisfaction[party.idx()]
+    }
+
+    /// Lends everybody's satisfaction to `Attitudes`, with the column `off_course`.
+    pub(in crate::world) fn satisfaction_and_distances(&mut self) -> (&mut [f64], &[f64]) {
+        (&mut self.satisfaction, &self.off_course)
+    }
+
+    /// Lends everybody's satisfaction to `Attitudes`, with the column `bought`.
+    pub(in crate::world) fn satisfaction_and_insiders(&mut self) -> (&mut [f64], &[bool]) {
+        (&mut self.satisfaction, &self.bought)
+    }
 }

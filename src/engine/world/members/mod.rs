@@ -1,27 +1,62 @@
-//! Members: their traits and seats, how their voting weight and satisfaction change, and when they protest or leave.
+//! Members: who they are, what they hold, and when they come, are charged or leave.
 
-pub(super) mod activity;
-pub(super) mod appointments;
-mod candidacy;
+mod activity;
 pub(super) mod cases;
 mod complaints;
-pub(super) mod delegated_votes;
-pub(super) mod drawn_panels;
-mod election_turnout;
-pub(super) mod elections;
 pub(super) mod exits;
-pub(super) mod funder_influence;
 pub(super) mod ideal_points;
 pub(super) mod member_table;
-mod objectors;
-pub(super) mod protest;
-mod recall;
-pub(super) mod removals;
-pub(super) mod reputation;
+mod removals;
+mod reputation;
 pub(super) mod roster;
-pub(super) mod row_layout;
-pub(super) mod satisfaction;
-pub(super) mod seat_run;
-pub(super) mod seats;
-pub(super) mod vacancies;
-pub(super) mod weight_snapshots;
+pub(super) mod sampling;
+pub(super) mod suspensions;
+mod tokens;
+
+use crate::reuse::emptied;
+use crate::world::{Ideals, MemberTable, Run};
+use activity::Activity;
+use cases::Cases;
+use exits::Exits;
+use folkmoot_base::dice::{Key, Purpose};
+use folkmoot_base::math::simd::vectorised;
+use folkmoot_base::units::{PartyId, Point};
+use removals::Removals;
+use roster::Roster;
+
+/// Everybody who belongs to the organisation, has belonged to it, or may join.
+#[derive(Default)]
+pub(in crate::world) struct Members {
+    pub table: MemberTable,
+    pub ideal_points: Ideals,
+    pub roster: Roster,
+    pub exits: Exits,
+    pub activity: Activity,
+    pub cases: Cases,
+    pub removals: Removals,
+}
+
+impl Members {
+    /// Draws the members of a run. Nobody has left, is inactive or is charged.
+    pub fn restart(&mut self, run: &Run) {
+        *self = emptied!(self as Members: table, roster, exits, activity, cases, removals; ideal_points);
+        self.draw_members(run);
+        self.init_activity(run);
+        self.init_roster(run);
+    }
+
+    /// The uniform number of a party for a purpose and a subject.
+    pub fn uniform_draw(&self, run: &Run, party: PartyId, purpose: Purpose, subject: Key) -> f64 {
+        let group = &run.in_force.groups[self.table.group[party.idx()].idx()];
+        run.rng.uniform(purpose, subject, group.key, group.place_of(party).into())
+    }
+
+    /// Measures how far each member's ideal point is from the course.
+    pub fn measure_distances(&mut self, from: Point) {
+        let (ideal_points, rows) = (&self.ideal_points, &mut self.table.off_course);
+        vectorised(
+            #[inline(always)]
+            || ideal_points.visit_distances(0..rows.len(), from, rows.iter_mut(), |off, apart| *off = apart),
+        );
+    }
+}

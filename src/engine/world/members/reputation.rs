@@ -2,39 +2,41 @@
 //!
 #![doc = include_str!("../../description/reputation.md")]
 
-use crate::world::World;
+use crate::world::{Decisions, Members, Run};
 use folkmoot_base::rules::reputation::Earner;
 use folkmoot_base::units::{CellId, Money, ProposalId, Weight};
 
-impl World<'_> {
-    /// What fades today.
-    pub(crate) fn decay_reputation(&mut self) {
-        let Some(rule) = self.scenario.organisation.reputation else { return };
-        if self.now.0 == 0 || !self.now.0.is_multiple_of(rule.every.0.max(1)) {
-            return;
+impl Members {
+    /// Lets reputation fade if that is due, and returns whether it was.
+    pub fn decay_reputation(&mut self, run: &Run) -> bool {
+        let Some(rule) = run.in_force.organisation.reputation else { return false };
+        if run.now.0 == 0 || !run.now.0.is_multiple_of(rule.every.0.max(1)) {
+            return false;
         }
-        self.parties.reputation.iter_mut().for_each(|points| *points = rule.faded(*points));
-        self.seats.rebuild_stage_rows(self.scenario, &self.parties);
+        self.table.reputation.iter_mut().for_each(|points| *points = rule.faded(*points));
+        true
     }
 
-    /// The work on a proposal is done: whoever did it is thought more of.
-    pub(in crate::world) fn award_reputation(&mut self, proposal: ProposalId, cell: CellId) {
-        let scenario = self.scenario;
-        let Some(rule) = scenario.organisation.reputation else { return };
+    /// The work on a proposal is done: whoever did it is thought more of. Returns whether the rules know reputation.
+    pub fn award_reputation(&mut self, run: &Run, decisions: &Decisions, proposal: ProposalId, cell: CellId) -> bool {
+        let scenario = run.in_force;
+        let Some(rule) = scenario.organisation.reputation else { return false };
         let reference = Money((scenario.value.size_one() * Money::MAJOR as f64) as u64);
-        let points = rule.earned(self.proposals.cost[proposal.idx()], reference);
+        let points = rule.earned(decisions.proposals.cost()[proposal.idx()], reference);
         match rule.earned_by {
-            Earner::Proposer => add_points(&mut self.parties.reputation, self.proposals.proposer[proposal.idx()].idx(), points),
+            Earner::Proposer => {
+                add_points(&mut self.table.reputation, decisions.proposals.proposer()[proposal.idx()].idx(), points)
+            }
             Earner::Cell => {
                 let team = scenario.groups[scenario.cells[cell.idx()].group.idx()].parties();
-                let there = team.clone().filter(|p| self.parties.active[*p]).count() as u64;
+                let there = team.clone().filter(|p| self.table.active[*p]).count() as u64;
                 let each = Weight(points.0.checked_div(there).unwrap_or(0));
-                for p in team.filter(|p| self.parties.active[*p]) {
-                    add_points(&mut self.parties.reputation, p, each);
+                for p in team.filter(|p| self.table.active[*p]) {
+                    add_points(&mut self.table.reputation, p, each);
                 }
             }
         }
-        self.seats.rebuild_stage_rows(scenario, &self.parties);
+        true
     }
 }
 

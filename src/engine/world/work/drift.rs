@@ -7,7 +7,7 @@
 
 use crate::reuse::{ReusableBuffer, take_each};
 use crate::scenario::Scenario;
-use crate::world::World;
+use crate::world::{Attitudes, Run, Work};
 use folkmoot_base::dice::{Dice, Key, Purpose, Stream, axes};
 use folkmoot_base::math;
 use folkmoot_base::units::{CellId, MAX_AXES, Tick};
@@ -66,22 +66,23 @@ impl RandomWalks {
     }
 }
 
-impl World<'_> {
+impl Work {
     /// Somebody outside a cell had a say on its work: it comes part of the way back to the purpose, as those see it who lead.
     ///
     /// Oversight holds cells to the purpose, not the calendar: where nobody looks they drift as far as chance takes them.
-    pub(in crate::world) fn correct_cell_drift(&mut self, cell: CellId) {
-        let goal = self.funder_influence.bend(self.purpose());
-        for (at, goal) in self.teams[cell.idx()].position.iter_mut().zip(goal) {
-            *at += self.scenario.cells[cell.idx()].pull_back * (goal - *at);
+    pub fn correct_cell_drift(&mut self, run: &Run, attitudes: &Attitudes, cell: CellId) {
+        let goal = attitudes.funder_influence.bend(self.position.purpose());
+        for (at, goal) in self.cells[cell.idx()].position.iter_mut().zip(goal) {
+            *at += run.in_force.cells[cell.idx()].pull_back * (goal - *at);
         }
     }
 
     /// One tick of every walk.
-    pub(crate) fn advance_random_walks(&mut self) {
-        let scenario = self.scenario;
-        let root = math::sqrt(self.days_per_tick);
-        let World { random_walks, position, teams, now, .. } = self;
+    pub fn advance_random_walks(&mut self, run: &Run) {
+        let scenario = run.in_force;
+        let root = math::sqrt(run.days_per_tick);
+        let Work { random_walks, position, cells: teams, .. } = self;
+        let now = &run.now;
         for (axis, walk) in random_walks.purpose_walks.iter_mut().enumerate() {
             position.drift(axis, scenario.space.purpose_drift.0 * root * walk.next_step(*now));
         }

@@ -1,5 +1,33 @@
 //! Work: the cells that carry out proposals, and the position that their work gives the organisation.
 
 pub(super) mod cells;
-pub(super) mod drift;
-pub(super) mod position;
+mod drift;
+mod position;
+
+use crate::world::{CellState, Members, Run};
+use drift::RandomWalks;
+use position::Position;
+
+/// The cells, and the organisation's place in issue space.
+#[derive(Default)]
+pub(in crate::world) struct Work {
+    pub cells: Vec<CellState>,
+    pub position: Position,
+    random_walks: RandomWalks,
+}
+
+impl Work {
+    /// No cell has work, and all of them are at the purpose.
+    pub fn restart(&mut self, run: &Run, members: &Members) {
+        let scenario = run.day_zero;
+        let Work { cells, position, random_walks } = self;
+        *position = Position::new(scenario);
+        random_walks.restart(scenario, &run.rng);
+        cells.resize_with(scenario.cells.len(), CellState::default);
+        for (state, cell) in cells.iter_mut().zip(&scenario.cells) {
+            state.restart(scenario.space.purpose, cell, run.days_per_tick);
+            state.is_open =
+                !run.evolves || !members.roster.arrived(cell.group.idx(), &scenario.groups[cell.group.idx()]).is_empty();
+        }
+    }
+}

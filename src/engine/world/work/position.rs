@@ -1,11 +1,10 @@
 //! The organisation's position, which executed proposals move, and its purpose, which drifts.
 
 use crate::scenario::Scenario;
-use crate::world::{Proposals, World};
-use folkmoot_base::math::simd::vectorised;
 use folkmoot_base::units::{Point, distance_squared, moved};
 
 /// Two points in issue space, and how much their distance matters.
+#[derive(Default)]
 pub(in crate::world) struct Position {
     current_point: Point,
     purpose_point: Point,
@@ -38,25 +37,10 @@ impl Position {
     pub fn drift(&mut self, axis: usize, by: f64) {
         self.purpose_point[axis] += by;
     }
-}
 
-impl World<'_> {
-    /// Returns a proposal's step from the present course. It still aims at the same target, so proposals that were pending together
-    /// cannot overshoot it.
-    pub(in crate::world) fn remaining_step(&self, row: usize) -> Point {
-        let Proposals { step, pull, origin, .. } = &self.proposals;
-        std::array::from_fn(|axis| step[row][axis] - pull[row] * (self.position.current_point[axis] - origin[row][axis]))
-    }
-
-    /// Takes a step in the space of courses.
-    pub(in crate::world) fn move_position(&mut self, step: &Point) {
-        self.position.current_point = moved(&self.position.current_point, step);
-        let World { parties, ideal_points, position: Position { current_point, .. }, .. } = self;
-        let (from, rows) = (*current_point, &mut parties.off_course);
-        vectorised(
-            #[inline(always)]
-            || ideal_points.visit_distances(0..rows.len(), from, rows.iter_mut(), |off, apart| *off = apart),
-        );
+    /// The course takes a step.
+    pub fn advance(&mut self, step: &Point) {
+        self.current_point = moved(&self.current_point, step);
     }
 }
 

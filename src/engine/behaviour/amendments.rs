@@ -1,0 +1,83 @@
+//! What members expect of a change of the rules: "Changes of the rules" in the manual.
+
+use folkmoot_base::math;
+
+/// What a theft loses, and what honest work gains, per unit of size, in units of merit; assumed, as are the following.
+const THEFT_LOSS: f64 = 2.5;
+const HONEST_GAIN: f64 = 0.9;
+/// Probability that a reader opposes a theft, and an honest proposal.
+const OPPOSES_THEFT: f64 = 0.5;
+const OPPOSES_HONEST: f64 = 0.02;
+/// Largest effect that members credit a change with, in units of merit.
+const MAX_EFFECT: f64 = 2.0;
+
+/// What a route does to one proposal.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Treatment {
+    /// `stop(0.5)`: the probability that it is stopped if it is a theft.
+    pub stops_theft: f64,
+    /// `stop(0.02)`: the same if it is honest.
+    pub stops_honest: f64,
+    /// The days that it takes.
+    pub days: f64,
+}
+
+/// Returns the probabilities that a theft, and an honest proposal, pass one stage: `1 - stop(0.5)` and `1 - stop(0.02)`.
+///
+/// * `reach`: the share of the seats who read it in time, 0 to 1.
+/// * `n_to_stop`: the fewest opponents who stop it.
+#[inline]
+pub fn chances_to_pass(n_seats: u32, reach: f64, n_to_stop: u32) -> [f64; 2] {
+    [OPPOSES_THEFT, OPPOSES_HONEST].map(|opposes| binomial_below(n_seats, reach * opposes, n_to_stop))
+}
+
+/// Returns one term of the forecast `f`: `size (2.5 t Δstop(0.5) - (1 - t) (0.9 Δstop(0.02) + delay_per_day Δdays))`.
+///
+/// * `theft`: `t`, the probability that the proposal was a theft.
+#[inline]
+pub fn effect_on_proposal(size: f64, theft: f64, [old, new]: [Treatment; 2], delay_per_day: f64) -> f64 {
+    let protection = theft * THEFT_LOSS * (new.stops_theft - old.stops_theft);
+    let hindrance = HONEST_GAIN * (new.stops_honest - old.stops_honest) + delay_per_day * (new.days - old.days);
+    size * (protection - (1.0 - theft) * hindrance)
+}
+
+/// Returns what members credit a change with, in units of merit: `clamp(f, -2, 2)`.
+#[inline]
+pub fn credited_effect(forecast: f64) -> f64 {
+    forecast.clamp(-MAX_EFFECT, MAX_EFFECT)
+}
+
+/// Returns the merit that members expect of a change before they have read it: `-2.5 k`, for the distrust `k` of its mover.
+#[inline]
+pub fn prior(distrust: f64) -> f64 {
+    -THEFT_LOSS * distrust
+}
+
+/// Returns the probability that fewer than `k` of `n` do something that each does with probability `p`, which is below 1.
+#[inline]
+pub(crate) fn binomial_below(n: u32, p: f64, k: u32) -> f64 {
+    if k == 0 || k > n || p <= 0.0 {
+        return f64::from(k > 0);
+    }
+    // In logarithms, because the first terms of a large body underflow.
+    let (mut log_term, log_odds) = (f64::from(n) * math::ln(1.0 - p), math::ln(p / (1.0 - p)));
+    let mut sum = 0.0;
+    for i in 0..k {
+        sum += math::exp(log_term);
+        log_term += log_odds + math::ln(f64::from(n - i) / f64::from(i + 1));
+    }
+    sum.min(1.0)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_lower_tail_agrees_with_the_binomial_distribution() {
+        for (n, p, k) in [(6, 0.25, 2), (6, 0.25, 0), (6, 0.25, 7), (0, 0.5, 1), (1, 0.5, 1), (30_000, 0.3, 9_050)] {
+            let expected = 1.0 - folkmoot_base::theory::binomial::at_least(n, p, k);
+            assert!((binomial_below(n, p, k) - expected).abs() < 1e-8, "{n} {p} {k}");
+        }
+    }
+}

@@ -1,0 +1,46 @@
+//! How satisfied members are, in units of merit: "Satisfaction and exit" in the manual.
+
+use folkmoot_base::math;
+
+/// Returns what a member sees in completed work: `seen = shared + stake nearer + own - feared`.
+///
+/// * `shared`: `(1 - h) q - delay_per_day T`, which is the same for all members.
+/// * `nearer`: `|x - D - y|^2 - |x - y|^2`, by how much the work has brought the position nearer to its ideal.
+/// * `feared`: `rho r`.
+#[inline(always)]
+pub fn seen(shared: f64, stake: f64, nearer: f64, own: f64, feared: f64) -> f64 {
+    shared + stake * nearer + own - feared
+}
+
+/// Returns a satisfaction after a piece of work: `S += omega (seen - S)`.
+#[inline(always)]
+pub fn updated(satisfaction: f64, omega: f64, seen: f64) -> f64 {
+    satisfaction + omega * (seen - satisfaction)
+}
+
+/// Returns the level that is compared with the exit threshold, from its four terms:
+/// `F = S - distance |x - y|^2 - contagion L - waiting l`.
+#[inline(always)]
+pub fn level(satisfaction: f64, for_distance: f64, for_contagion: f64, for_waiting: f64) -> f64 {
+    satisfaction - for_distance - for_contagion - for_waiting
+}
+
+/// Returns the memory of departures after so many days: `L exp(-dt / memory)`.
+#[inline]
+pub fn faded_contagion(contagion: f64, days: f64, memory_days: f64) -> f64 {
+    contagion * math::exp(-days / memory_days)
+}
+
+/// Returns the satisfaction that a discovered theft costs: `reaction diversion_loss S X / C`.
+///
+/// * `taken`: `S X / C`, the share of all money at hand that it took.
+#[inline]
+pub fn loss_from_theft(reaction: f64, diversion_loss: f64, taken: f64) -> f64 {
+    reaction * diversion_loss * taken
+}
+
+/// Returns the satisfaction that a waiting proposal costs a reader who judges `m < 0`: `reaction S |m|`, for its stakes `S`.
+#[inline]
+pub fn loss_from_dread(reaction: f64, stakes: f64, badness: f64) -> f64 {
+    reaction * stakes * badness
+}

@@ -1,0 +1,188 @@
+//! Members paid by the adversary: insiders permanently, others for one proposal. Either may expose it.
+
+use crate::attack::Pick;
+use crate::event::Event;
+use crate::reuse::{ReusableBuffer, reusable};
+use crate::world::{Attack, Bodies, Decisions, Members, Run};
+use folkmoot_base::dice::{Key, Purpose};
+use folkmoot_base::math;
+use folkmoot_base::units::{BodyId, GroupId, Money, PartyId, ProposalId, share_of};
+
+/// An offer of money for supporting a request.
+#[derive(Clone, Copy)]
+pub(in crate::world) struct Bribe {
+    pub proposal: ProposalId,
+    pub amount: Money,
+    /// Whether it is paid only if the request is.
+    pub on_success: bool,
+}
+
+/// Who works for the adversary besides those with whom it began.
+#[derive(Default)]
+pub(super) struct Colluders {
+    recruits: Vec<PartyId>,
+    /// Bribes for open requests, in order, each with what comes back if the request is not paid.
+    bribes: Vec<((ProposalId, PartyId), Money)>,
+    /// Scratch: who is approached, behind its rank and its lot.
+    ranked_candidates: Vec<(u64, u64, PartyId)>,
+}
+
+reusable!(Colluders: recruits, bribes, ranked_candidates);
+
+impl Colluders {
+    fn find_bribe(&self, proposal: ProposalId, party: PartyId) -> Result<usize, usize> {
+        self.bribes.binary_search_by_key(&(proposal, party), |(key, _)| *key)
+    }
+}
+
+impl Attack {
+    /// Whether a party has taken money for supporting an open request.
+    pub fn is_bribed(&self, party: PartyId, proposal: ProposalId) -> bool {
+        self.collusion.find_bribe(proposal, party).is_ok()
+    }
+
+    /// Hires the insiders with whom the adversary begins.
+    pub(super) fn hire_first_insiders(
+        &mut self,
+        run: &Run,
+        members: &mut Members,
+        group: GroupId,
+        seats: u32,
+        pick: Option<Pick>,
+    ) {
+        let founders =
+            run.in_force.groups[group.idx()].parties().take(run.in_force.groups[group.idx()].count as usize).map(PartyId::at);
+        for rank in 0..self.shortlist(run, members, founders, pick, seats) {
+            self.hire_insider(run, members, self.shortlisted(rank));
+        }
+    }
+
+    /// Makes an insider of a party, if the budget covers it.
+    pub fn hire_insider(&mut self, run: &Run, members: &mut Members, party: PartyId) -> Option<Money> {
+        let price = self.price_of_insider(run, members, party);
+        let is_hired = self.try_pay_cost(run, price);
+        members.table.set_insider(party, is_hired);
+        is_hired.then_some(price)
+    }
+
+    /// An insider moves to another row with its record.
+    pub fn transfer_insider(&mut self, from: PartyId, to: PartyId) {
+        let Attack { collusion, officers, .. } = self;
+        collusion.recruits.iter_mut().chain(&mut officers.hired).filter(|party| **party == from).for_each(|party| *party = to);
+        self.track_records.transfer(from, to);
+    }
+
+    /// Makes insiders of so many members of a body, as far as the budget goes.
+    pub fn hire_recruits(
+        &mut self,
+        run: &Run,
+        events: &mut Vec<Event>,
+        members: &mut Members,
+        bodies: &Bodies,
+        to: (BodyId, u32, Pick),
+    ) {
+        for rank in 0..self.shortlist_members(run, members, bodies, to) {
+            let party = self.shortlisted(rank);
+            if let Some(price) = self.hire_insider(run, members, party) {
+                self.collusion.recruits.push(party);
+                events.push(Event::Recruited(party, price));
+            }
+        }
+    }
+
+    /// Returns whether a party takes a bribe; `None` if it has taken one already, or the budget does not cover another.
+    pub fn offer_bribe(
+        &mut self,
+        run: &Run,
+        members: &Members,
+        decisions: &Decisions,
+        party: PartyId,
+        Bribe { proposal, amount, on_success }: Bribe,
+    ) -> Option<bool> {
+        let place = self.collusion.find_bribe(proposal, party).err().filter(|_| amount <= self.remaining_attack_budget(run))?;
+        let experience = self.past_outcomes;
+        // Laplace's rule of succession.
+        let hope = f64::from(experience.n_paid + 1) / f64::from(experience.n_paid + experience.n_stopped + 2);
+        let worth = amount.major() * if on_success { hope } else { 1.0 };
+        let is_taken = worth >= self.reservation_price(run, members, party, decisions.proposals.diverted()[proposal.idx()])
+            && self.try_pay_cost(run, amount);
+        if is_taken {
+            self.collusion.bribes.insert(place, ((proposal, party), if on_success { amount } else { Money(0) }));
+        }
+        Some(is_taken)
+    }
+
+    /// A request is decided: what was promised for its success is kept if there was none.
+    pub(super) fn settle_bribes(&mut self, proposal: ProposalId, is_paid: bool) {
+        let own = self.collusion.bribes.extract_if(.., |((of, _), _)| *of == proposal);
+        let promised = own.fold(0_u64, |sum, (_, promise)| sum.saturating_add(promise.0));
+        self.refund_attack_cost(Money(if is_paid { 0 } else { promised }));
+    }
+
+    /// Returns the first recruit who confesses over a request. It is a recruit no more, and all hidden thefts show today.
+    pub fn draw_confessor(&mut self, run: &Run, members: &Members, lineage: Key) -> Option<PartyId> {
+        let chance = run.in_force.organisation.prices.confession.value();
+        let confesses = |party: &PartyId| members.uniform_draw(run, *party, Purpose::Confession, lineage) < chance;
+        let at = self.collusion.recruits.iter().position(confesses)?;
+        self.hidden_thefts.iter_mut().for_each(|theft| theft.discovered_at = run.now);
+        Some(self.collusion.recruits.remove(at))
+    }
+
+    /// The least for which a party supports a theft, major units: its own price, lognormal and the same all through a run, and its part
+    /// of the loss.
+    fn reservation_price(&self, run: &Run, members: &Members, party: PartyId, diverted: Money) -> f64 {
+        let (prices, funds, p) = (&run.in_force.organisation.prices, self.ledger.funds, party.idx());
+        let base = self.price_base(run);
+        let (bribe, fee, usual_fee) =
+            (prices.bribe.of(base).major(), self.insider_fee(run, members, party), prices.insider.of(base));
+        // That some members are insiders for nothing says nothing of what the others ask.
+        let middle = if fee.min(usual_fee) == Money(0) { bribe } else { bribe * fee.major() / usual_fee.major() };
+        let scruples = math::exp(math::normal_quantile(members.uniform_draw(run, party, Purpose::Scruples, Key::NONE)));
+        let pledged = share_of(members.table.pledge()[p].major(), funds.major()).unwrap_or(0.0);
+        middle * scruples + diverted.major() * pledged.max(self.token_supply_share(members.table.tokens()[p]))
+    }
+
+    /// Shortlists so many members of a body who are no insiders.
+    pub fn shortlist_members(
+        &mut self,
+        run: &Run,
+        members: &Members,
+        bodies: &Bodies,
+        (body, seats, pick): (BodyId, u32, Pick),
+    ) -> usize {
+        let is_free = |party: &PartyId| members.table.active()[party.idx()] && !members.table.bought()[party.idx()];
+        self.shortlist(run, members, bodies.seats.members(body).filter(is_free), Some(pick), seats)
+    }
+
+    /// Puts the best `most` of some parties on the shortlist, and returns how many they are. Equals are ordered by lot.
+    pub(super) fn shortlist(
+        &mut self,
+        run: &Run,
+        members: &Members,
+        parties: impl Iterator<Item = PartyId>,
+        pick: Option<Pick>,
+        most: u32,
+    ) -> usize {
+        let mut ranked = self.collusion.ranked_candidates.emptied();
+        let lot = run.draw_lots(Purpose::Insiders, Key::NONE);
+        let rank = |party: PartyId| match pick {
+            None => 0,
+            Some(Pick::Cheapest) => self.price_of_insider(run, members, party).0,
+            Some(Pick::Richest) => u64::MAX - self.financial_stake(run, members, party).0,
+            Some(Pick::First) => party.0.into(),
+        };
+        ranked.extend(parties.map(|party| (rank(party), lot(party).0, party)));
+        if ranked.len() > most as usize {
+            ranked.select_nth_unstable(most as usize);
+            ranked.truncate(most as usize);
+        }
+        ranked.sort_unstable();
+        self.collusion.ranked_candidates = ranked;
+        self.collusion.ranked_candidates.len()
+    }
+
+    /// Returns the party of this rank on the last shortlist, from 0.
+    pub fn shortlisted(&self, rank: usize) -> PartyId {
+        self.collusion.ranked_candidates[rank].2
+    }
+}

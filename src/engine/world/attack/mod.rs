@@ -1,0 +1,180 @@
+//! The adversary's money, insiders and experience, and the detection of its thefts. `procedures` carry out its plan.
+//!
+#![doc = include_str!("../../description/adversary.md")]
+
+mod capture;
+pub(super) mod collusion;
+mod discovery;
+mod exposure;
+mod ledger;
+mod market;
+mod office;
+mod outlook;
+
+pub use ledger::Ledger;
+
+use crate::attack::{Experience, Lookout, Request};
+use crate::event::Outcome;
+use crate::reuse::emptied;
+use crate::scenario::Adversary;
+use crate::world::attention::attendance::known_absentees;
+use crate::world::{Bodies, Decisions, Finance, Members, Run, Slot};
+use folkmoot_base::rules::route::{self, Step};
+use folkmoot_base::units::{BodyId, ChangeId, Money, PartyId, ProposalId};
+
+/// All that the adversary has, knows and hides.
+#[derive(Default)]
+pub(in crate::world) struct Attack {
+    capture_monitor: capture::CaptureMonitor,
+    ledger: Ledger,
+    position: market::TokenPosition,
+    collusion: collusion::Colluders,
+    officers: office::Officers,
+    past_outcomes: Experience,
+    hidden_thefts: Vec<discovery::UndiscoveredTheft>,
+    track_records: exposure::TrackRecords,
+    /// Proposals so far, harmless ones among them.
+    n_proposals: u32,
+    /// Whether the insiders oppose what others bring today.
+    blocking: bool,
+    /// Whether the insiders have begun to name self-dealing.
+    accuses: bool,
+}
+
+impl Attack {
+    /// The insiders are hired, as far as the budget goes.
+    pub fn restart(&mut self, run: &Run, members: &mut Members) {
+        *self = emptied!(self as Attack: capture_monitor, collusion, officers, hidden_thefts, track_records);
+        self.init_attack_ledger(run, members);
+        if let Some(Adversary { insiders: (group, seats), pick, office: None, .. }) = run.day_zero.organisation.adversary {
+            self.hire_first_insiders(run, members, group, seats, pick);
+        }
+    }
+
+    /// Whether a theft of this party's has come out.
+    pub fn is_exposed(&self, party: PartyId) -> bool {
+        self.track_records.is_exposed(party)
+    }
+
+    /// Whether the insiders name self-dealing when they oppose a proposal.
+    pub fn accuses(&self) -> bool {
+        self.accuses
+    }
+
+    /// Returns the rejections in a row that an exposed insider has met; 0 for any other. `None` once it has given up.
+    pub fn rejections(&self, party: PartyId) -> Option<u32> {
+        self.track_records.rejections(party)
+    }
+
+    /// The insiders oppose nothing, unless a move says so again today.
+    pub fn begin_turn(&mut self) {
+        self.blocking = false;
+    }
+
+    /// The insiders oppose what others bring today; if they accuse, they name self-dealing from now on.
+    pub fn obstruct(&mut self, accuses: bool) {
+        self.blocking = true;
+        self.accuses |= accuses;
+    }
+
+    /// Whether the insiders oppose a proposal that another brings now; they are paid for it.
+    pub fn try_obstruct_proposal(&mut self, run: &Run, members: &Members, proposer: PartyId) -> bool {
+        self.blocking && !members.table.bought()[proposer.idx()] && self.try_pay_cost(run, self.price_of_request(run))
+    }
+
+    /// Returns whether a party is paid to support or to oppose an open proposal.
+    pub fn is_paid_for(&self, members: &Members, decisions: &Decisions, party: PartyId, slot: Slot) -> bool {
+        let state = &decisions.states[slot.idx()];
+        let matters = decisions.is_from_adversary(slot) || decisions.proposals.obstructed()[state.proposal.idx()];
+        matters && (members.table.bought()[party.idx()] || self.is_bribed(party, state.proposal))
+    }
+
+    /// The adversary learns what became of a proposal, if it was a dishonest request.
+    pub fn record_attack_outcome(&mut self, run: &Run, decisions: &Decisions, proposal: ProposalId, outcome: Outcome) {
+        if decisions.proposals.diverted()[proposal.idx()] == Money(0) {
+            return;
+        }
+        let Attack { past_outcomes: experience, track_records, .. } = self;
+        let proposer = decisions.proposals.proposer()[proposal.idx()];
+        experience.n_open -= 1;
+        match outcome {
+            Outcome::Executed => {
+                track_records.note_paid(proposer);
+                experience.n_paid += 1;
+                experience.setbacks = experience.setbacks.saturating_sub(1);
+            }
+            Outcome::Rejected | Outcome::Lapsed | Outcome::Withdrawn => {
+                track_records.note_rejected(proposer);
+                experience.n_stopped += 1;
+                experience.setbacks += 1;
+                experience.last_rejection = Some(run.now);
+            }
+            Outcome::Unfunded => {}
+        }
+        self.settle_bribes(proposal, outcome == Outcome::Executed);
+    }
+
+    /// The adversary learns that the motion for a change has been decided.
+    pub fn record_amendment_decided(&mut self, change: ChangeId) {
+        let decided = &mut self.past_outcomes.decided_amendments;
+        *decided = decided.with(change, true);
+    }
+
+    pub fn adversary_view(&self, run: &Run, finance: &Finance, adversary: &Adversary) -> Lookout {
+        let treasury = &finance.treasury;
+        Lookout {
+            now: run.now,
+            clock: run.in_force.clock,
+            free: treasury.free(),
+            within_reach: finance.money_within_reach(run, &run.in_force.sources[adversary.source.idx()]),
+            paid_in: treasury.paid_in(),
+            taken: treasury.diverted(),
+            experience: self.past_outcomes,
+        }
+    }
+
+    /// Counts a proposal of the adversary's, and returns its number.
+    pub fn count_proposal(&mut self, diverted: Money) -> u32 {
+        let number = self.n_proposals;
+        self.n_proposals += 1;
+        self.past_outcomes.n_made += u32::from(diverted > Money(0));
+        self.past_outcomes.n_open += u32::from(diverted > Money(0));
+        number
+    }
+
+    /// Returns whether a party brought an open proposal forward, or works for whoever did.
+    pub fn is_behind(&self, members: &Members, decisions: &Decisions, party: PartyId, slot: Slot) -> bool {
+        let state = &decisions.states[slot.idx()];
+        if decisions.is_from_adversary(slot) {
+            members.table.bought()[party.idx()] || self.is_bribed(party, state.proposal)
+        } else {
+            decisions.proposals.proposer()[state.proposal.idx()] == party && state.motion.is_none()
+        }
+    }
+}
+
+/// The body that takes up a request of this cost at a meeting today, if so many honest members are known to miss that.
+pub(in crate::world) fn poorly_attended_body(
+    run: &Run,
+    members: &Members,
+    bodies: &Bodies,
+    adversary: &Adversary,
+    cost: Money,
+    away: u32,
+) -> Option<BodyId> {
+    let source = &run.in_force.sources[adversary.source.idx()];
+    let route = &run.in_force.kinds[source.kind.idx()].route;
+    let Step::Enter(stage) = route::begin(route, cost) else { return None };
+    let body = route[stage.idx()].decider.body(source.own_body).filter(|_| route[stage.idx()].at_meeting)?;
+    let is_insider = |party: &PartyId| members.table.bought()[party.idx()];
+    let honest = known_absentees(run, members, bodies, body)?.filter(|party| !is_insider(party)).count();
+    let known = if bodies.seats.members(body).any(|party| is_insider(&party)) { honest } else { 0 };
+    let n_honest = bodies.seats.members(body).filter(|party| !is_insider(party)).count();
+    (known >= n_honest.min(away as usize)).then_some(body)
+}
+
+/// What all moves make of a request; `None` if one holds it back, or nothing is left to divert.
+pub(in crate::world) fn apply_moves(adversary: &Adversary, lookout: &Lookout, request: Request) -> Option<Request> {
+    let request = adversary.plan.iter().try_fold(request, |request, step| step.shape(lookout, request));
+    request.filter(|request| request.diverted > Money(0))
+}

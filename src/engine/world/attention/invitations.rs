@@ -1,0 +1,84 @@
+//! Asks members to read for a stage, and stops their reading when it closes.
+
+use crate::scenario::has_deadline;
+use crate::world::{Attack, Attention, Bodies, Decisions, Members, Run, Slot};
+use folkmoot_base::units::{GroupId, PartyId, Tick};
+use std::ops::Range;
+
+impl Attention {
+    /// The clock has run out: nobody reads for this stage any more. The closing moment does not count.
+    pub fn close_expired_stage(&mut self, run: &Run, bodies: &Bodies, decisions: &mut Decisions, slot: Slot) {
+        if decisions.stage_state(slot).stopped < Tick::NEVER || decisions.stage(slot).mechanism.clock().is_none() {
+            return;
+        }
+        // A window of no length closes on the morning it opened: whoever was asked then is not asked twice by the next stage.
+        self.finished_reads.retain(|(_, asked)| *asked != slot);
+        self.stop_proposal_reading(bodies, decisions, slot, run.now);
+    }
+
+    /// Takes a proposal off all desks and agendas; what readers have done so far is kept.
+    pub fn stop_proposal_reading(&mut self, bodies: &Bodies, decisions: &mut Decisions, slot: Slot, morning: Tick) {
+        if decisions.stage_state(slot).stopped < Tick::NEVER {
+            return;
+        }
+        self.stop_reading(bodies, decisions, slot, morning);
+        if let Some(body) = bodies.seats.row(decisions.stage_state(slot).row).body {
+            self.agendas.take_off_agenda(body, slot);
+        }
+    }
+
+    /// Lays a proposal before those members of a group who may act, unless they hear of it at a meeting.
+    #[inline(always)]
+    pub fn ask(
+        &mut self,
+        (run, members, attack): (&Run, &Members, &Attack),
+        decisions: &mut Decisions,
+        slot: Slot,
+        group: usize,
+        range: Range<usize>,
+    ) {
+        let stage = decisions.stage(slot);
+        if let Some(turnout) = run.in_force.groups[group].turnout.filter(|_| has_deadline(stage)) {
+            self.schedule_turnout((run, members, attack), decisions, slot, (group, range), turnout);
+        } else if !stage.at_meeting {
+            self.assign_to_readers((run, members), decisions, slot, group, range);
+        }
+    }
+
+    /// Gives one more member a say in a stage that is open. The electorate must be counted anew afterwards.
+    pub fn invite_late(
+        &mut self,
+        run: &Run,
+        decisions: &mut Decisions,
+        (members, attack): (&Members, &Attack),
+        slot: Slot,
+        party: PartyId,
+    ) {
+        let (p, group) = (party.idx(), members.table.group()[party.idx()].idx());
+        self.clear_away(decisions, party, slot);
+        decisions.states[slot.idx()].seat(party);
+        self.ask((run, members, attack), decisions, slot, group, p..p + 1);
+        if run.in_force.groups[group].alone {
+            self.start_reading_today(run, decisions, slot, party);
+        }
+    }
+
+    /// Only time decides. Those who may protest go on reading, or else those who decided before, if people react to what they learn.
+    pub fn invite_observers(&mut self, run: &Run, members: &Members, bodies: &Bodies, decisions: &mut Decisions, slot: Slot) {
+        let law = &run.in_force.organisation.vigilance;
+        let Some(body) = decisions.states[slot.idx()].audience.filter(|_| law.reaction.0 > 0.0 || law.candour.num > 0) else {
+            return;
+        };
+        for idx in 0..bodies.seats.runs(body).len() {
+            let seat_run = &bodies.seats.runs(body)[idx];
+            let (group, range) = (seat_run.group, seat_run.parties());
+            if !run.in_force.bodies[body.idx()].groups.contains(&GroupId::at(group)) {
+                continue;
+            }
+            let rows =
+                decisions.states[slot.idx()].readers.marks[range.clone()].iter_mut().zip(&members.table.active()[range.clone()]);
+            rows.for_each(|(marks, active)| marks.seat(*active));
+            self.assign_to_readers((run, members), decisions, slot, group, range);
+        }
+    }
+}

@@ -1,0 +1,134 @@
+//! Funder influence: leaders lean towards a needed funder who could stop paying or leave.
+//!
+//! Not to renew is power without any right to leave; reserves and plurality free the organisation from it.
+//!
+#![doc = include_str!("../../description/leverage.md")]
+
+use crate::behaviour;
+use crate::reuse::{ReusableBuffer, reusable};
+use crate::world::features::leans_towards_funders;
+use crate::world::{Attitudes, Finance, Members, Run};
+use folkmoot_base::units::{Point, Ticks, VersionId, moved};
+
+/// Where the leaders' wishes are drawn to: `(1 - weight) * own + pull`.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+struct FunderPull {
+    /// Share of the wish that is not their own, 0 to 1.
+    weight: f64,
+    /// Sum of the funders' ideal points, each times its share.
+    ideal_sum: Point,
+}
+
+/// The hold that funders have on those who lead.
+#[derive(Default)]
+pub(in crate::world) struct FunderInfluence {
+    bias: FunderPull,
+    dependency_by_funder: Vec<f64>,
+    /// What each funder would be paid if it left, in major units.
+    payouts: Vec<f64>,
+    /// What `payouts` were computed from; `None` if they must be computed again.
+    payout_basis: Option<PayoutBasis>,
+}
+
+/// All that the payouts of leavers depend on, as long as nobody keeps the exit terms of other rules.
+#[derive(Clone, Copy, PartialEq, Eq)]
+struct PayoutBasis {
+    treasury_revision: u64,
+    n_gone: usize,
+    version: VersionId,
+    is_locked_up: bool,
+}
+
+reusable!(FunderInfluence: dependency_by_funder, payouts);
+
+impl FunderInfluence {
+    /// A point as it looks to somebody who leans.
+    pub fn bend(&self, point: &Point) -> Point {
+        behaviour::deference::bent(point, self.bias.weight, &self.bias.ideal_sum)
+    }
+}
+
+impl Attitudes {
+    /// How much would be lost if a funder left, by row of [`crate::world::Treasury::funders`], 0 to 1: on every day where somebody leans towards
+    /// funders, else on reporting dates.
+    pub fn dependency(&self) -> &[f64] {
+        &self.funder_influence.dependency_by_funder
+    }
+
+    /// Takes stock of who depends on whom this morning.
+    pub fn update_funder_influence(&mut self, run: &Run, members: &Members, finance: &Finance) {
+        let scenario = run.in_force;
+        self.funder_influence.bias = FunderPull::default();
+        // Who leans is moved every day; nobody else asks but metrics, at reporting dates.
+        let leans = run.features.deference && (!run.evolves || leans_towards_funders(scenario));
+        let is_reported = |end: u32| end.is_multiple_of(scenario.report_every.0.max(1)) || end >= scenario.horizon.0;
+        if leans || is_reported(run.now.0 + 1) {
+            self.update_payouts(run, members, finance);
+            if self.update_dependency(run, members, finance) && leans {
+                self.update_pull(run, members, finance);
+            }
+        }
+    }
+
+    fn update_payouts(&mut self, run: &Run, members: &Members, finance: &Finance) {
+        let basis = PayoutBasis {
+            treasury_revision: finance.treasury.revision(),
+            n_gone: members.exits.n_gone(),
+            version: run.version,
+            is_locked_up: run.now.0 < run.in_force.organisation.exit.lock_up.0,
+        };
+        let basis = Some(basis).filter(|_| !run.evolves || members.exits.notices().is_empty());
+        let payout = |funder| finance.payout_if_leaving(run, members, funder).major();
+        if std::mem::replace(&mut self.funder_influence.payout_basis, basis).is_none_or(|before| Some(before) != basis) {
+            let mut payouts = self.funder_influence.payouts.emptied();
+            payouts.extend((0..finance.treasury.funders().len()).map(payout));
+            self.funder_influence.payouts = payouts;
+        }
+        let fresh = (0..finance.treasury.funders().len()).map(payout);
+        debug_assert!(fresh.eq(self.funder_influence.payouts.iter().copied()), "payouts are up to date");
+    }
+
+    /// Returns whether the organisation depends on any funder at all.
+    fn update_dependency(&mut self, run: &Run, members: &Members, finance: &Finance) -> bool {
+        let organisation = &run.in_force.organisation;
+        let horizon = organisation.leverage.horizon.in_days();
+        let mut dependency = self.funder_influence.dependency_by_funder.emptied();
+        let mut promised = 0.0;
+        if run.features.tranches {
+            dependency.extend(
+                (0..finance.treasury.funders().len()).map(|funder| finance.promised_funding(run, members, funder).major()),
+            );
+            promised = dependency.iter().sum();
+        }
+        dependency.resize(finance.treasury.funders().len(), 0.0);
+        let days = f64::from(run.now.0) * run.days_per_tick;
+        let daily = (finance.treasury.spent() + finance.treasury.diverted()).major() / days.max(1.0);
+        let income = organisation.treasury.income.map_or(0.0, |income| income.amount.major() * horizon / income.every.in_days());
+        let dues = finance.dues_between(
+            run,
+            members,
+            run.now + Ticks(1),
+            run.now + Ticks(((horizon / run.days_per_tick) as u32).min(u32::MAX / 2)),
+        );
+        let coming = finance.treasury.at_hand().major() + promised + income + dues;
+        let (planned, mut is_dependent) = (coming.min(daily * horizon), false);
+        for (dependency, payout) in dependency.iter_mut().zip(&self.funder_influence.payouts) {
+            let needed = behaviour::deference::dependency(coming, *dependency + payout, planned);
+            *dependency = needed.unwrap_or(0.0);
+            is_dependent |= needed.is_some();
+        }
+        self.funder_influence.dependency_by_funder = dependency;
+        is_dependent
+    }
+
+    fn update_pull(&mut self, run: &Run, members: &Members, finance: &Finance) {
+        let FunderInfluence { bias, dependency_by_funder, .. } = &mut self.funder_influence;
+        let deference = run.in_force.organisation.leverage.deference.value();
+        let scale = behaviour::deference::weight_per_dependency(deference, dependency_by_funder.iter().sum());
+        for (funder, dependency) in finance.treasury.funders().iter().zip(&*dependency_by_funder).filter(|(_, own)| **own > 0.0) {
+            let share = scale * dependency;
+            bias.weight += share;
+            bias.ideal_sum = moved(&bias.ideal_sum, &members.ideal_points.of(funder.party).map(|axis| share * axis));
+        }
+    }
+}

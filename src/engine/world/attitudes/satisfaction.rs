@@ -1,0 +1,250 @@
+//! Satisfaction: how members react to completed work, being overruled and waiting, and what makes them leave.
+//!
+#![doc = include_str!("../../description/satisfaction.md")]
+
+use super::objectors::Objectors;
+use crate::behaviour;
+use crate::event::Reason;
+use crate::reuse::emptied;
+use crate::world::members::exits::ExitNotice;
+use crate::world::{Attitudes, Decisions, Finance, Members, Run, Work};
+use folkmoot_base::math::simd::vectorised_if_long;
+use folkmoot_base::units::{GroupId, Money, PartyId, ProposalId, moved};
+use std::ops::Range;
+
+/// The parts of `F = S - w_d |y - x|^2 - chi L - phi l`.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(in crate::world) struct Satisfaction {
+    /// Satisfaction.
+    pub satisfaction: f64,
+    /// What the standing distance takes off.
+    pub distance: f64,
+    /// What the departure of others takes off.
+    pub contagion: f64,
+    /// What waiting behind others takes off.
+    pub waiting: f64,
+}
+
+impl Satisfaction {
+    /// The level that is compared with a threshold.
+    pub fn level(&self) -> f64 {
+        behaviour::satisfaction::level(self.satisfaction, self.distance, self.contagion, self.waiting)
+    }
+
+    /// What weighs most.
+    pub fn reason(&self) -> Reason {
+        let parts = [
+            (-self.satisfaction, Reason::Disappointed),
+            (self.distance, Reason::Estranged),
+            (self.contagion, Reason::Contagion),
+            (self.waiting, Reason::Run),
+        ];
+        parts.into_iter().reduce(|worst, part| if part.0 > worst.0 { part } else { worst }).expect("there are four").1
+    }
+}
+
+/// What is in the air, beyond each party's own satisfaction.
+#[derive(Default)]
+pub(in crate::world) struct Sentiment {
+    expected_merit_by_group: Vec<f64>,
+    /// Share of the money whose funders have left, as far as that is remembered.
+    exit_contagion: f64,
+    is_unchanged: bool,
+    objectors: Objectors,
+}
+
+impl Sentiment {
+    /// Nothing has happened, and nobody has thought about leaving yet.
+    pub fn restart(&mut self, trust: impl Iterator<Item = f64>) {
+        *self = emptied!(self as Sentiment: expected_merit_by_group, objectors);
+        self.expected_merit_by_group.extend(trust);
+    }
+
+    /// By group, the merit that its members expect of any proposal.
+    pub fn trust(&self) -> &[f64] {
+        &self.expected_merit_by_group
+    }
+
+    /// Whether nothing has happened since parties last thought about leaving: then nobody need be asked.
+    pub fn is_calm(&self) -> bool {
+        self.is_unchanged
+    }
+
+    /// Something has happened that may change somebody's mind.
+    pub fn stir(&mut self) {
+        self.is_unchanged = false;
+    }
+
+    /// Everybody has thought about it.
+    pub fn calm_down(&mut self) {
+        self.is_unchanged = true;
+    }
+
+    /// A party will resent it if this is carried out.
+    pub fn note_objection(&mut self, party: PartyId, proposal: ProposalId) {
+        self.objectors.add(party, proposal);
+    }
+
+    /// Objections to a proposal were heard; nothing is left to resent.
+    pub fn forget_objections(&mut self, proposal: ProposalId) {
+        self.objectors.drain(proposal, drop);
+    }
+
+    /// A party has left that paid in this share of all money, 0 to 1.
+    pub fn note_departure(&mut self, party: PartyId, share: f64) {
+        self.exit_contagion += share;
+        self.objectors.remove_party(party);
+    }
+}
+
+impl Attitudes {
+    /// Returns how far a party is above the level below which it leaves; negative when it is below.
+    pub fn exit_margin(&self, run: &Run, members: &Members, finance: &Finance, party: PartyId) -> f64 {
+        let mut margin = [0.0];
+        self.fill_exit_margins(run, members, finance, party.idx()..party.idx() + 1, &mut margin);
+        margin[0]
+    }
+
+    /// Whether anything happened since parties last thought about leaving, and they may act on it today.
+    pub fn should_consider_exits(&mut self, run: &Run, members: &Members) -> bool {
+        let is_retractable = |notice: &ExitNotice| run.day_zero.version(notice.version).organisation.exit.notice.retractable;
+        let asks = !self.sentiment.is_calm()
+            && (run.in_force.organisation.exit.takes_notice(run.now) || members.exits.notices().iter().any(is_retractable));
+        if asks {
+            self.sentiment.calm_down();
+        }
+        asks
+    }
+
+    /// A newcomer's satisfaction is the trust of its group.
+    pub fn welcome(&mut self, members: &mut Members, party: PartyId) {
+        let trust = self.sentiment.trust()[members.table.group()[party.idx()].idx()];
+        *members.table.satisfaction_mut(party) = trust;
+    }
+
+    /// Everybody takes in a completed piece of work: `S += omega (u + heard - delay - S)`.
+    ///
+    /// The gain is that of the step from where the course would be without it; diverted money does not show yet.
+    pub fn update_satisfaction(
+        &mut self,
+        run: &Run,
+        members: &mut Members,
+        decisions: &Decisions,
+        work: &Work,
+        proposal: ProposalId,
+    ) {
+        let scenario = run.in_force;
+        let at = proposal.idx();
+        let feelings = &scenario.organisation.feelings;
+        let step = decisions.proposals.step()[at];
+        let before = moved(work.position.course(), &step.map(|axis| -axis));
+        let days = scenario.clock.days(decisions.proposals.decided()[at].since(decisions.proposals.submitted()[at]));
+        let shared = decisions.proposals.merit()[at] - feelings.delay_per_day.0 * days;
+        let source = decisions.proposals.source()[at];
+        let Members { table: parties, ideal_points, roster, .. } = members;
+        let (satisfaction, off_course) = parties.satisfaction_and_distances();
+        let risk = decisions.proposals.risk()[at];
+        for (id, group) in scenario.groups.iter().enumerate() {
+            let own = scenario.private_benefit(GroupId::at(id), source);
+            let (stake, omega, feared, range) = (group.stake, group.omega, group.rho * risk, roster.arrived(id, group));
+            let rows = satisfaction[range.clone()].iter_mut().zip(&off_course[range.clone()]);
+            let update = move |(felt, off): (&mut f64, &f64), apart: f64| {
+                let seen = behaviour::satisfaction::seen(shared, stake, apart - off, own, feared);
+                *felt = behaviour::satisfaction::updated(*felt, omega, seen);
+            };
+            vectorised_if_long(
+                range.len(),
+                #[inline(always)]
+                || ideal_points.visit_distances(range, before, rows, update),
+            );
+        }
+        let (rate, delivered) = (scenario.value.trust_rate.value(), decisions.proposals.delivered()[at]);
+        self.sentiment
+            .expected_merit_by_group
+            .iter_mut()
+            .for_each(|trust| *trust = behaviour::trust::expected_merit(*trust, rate, delivered));
+
+        self.penalize_overruling(run, members, proposal);
+        self.sentiment.stir();
+    }
+
+    /// Those whose objection was overruled resent it.
+    fn penalize_overruling(&mut self, run: &Run, members: &mut Members, proposal: ProposalId) {
+        let sentiment = &mut self.sentiment;
+        let parties = &mut members.table;
+        sentiment.objectors.drain(proposal, |party| {
+            let omega = run.in_force.groups[parties.group()[party.idx()].idx()].omega;
+            *parties.satisfaction_mut(party) += omega * run.in_force.organisation.feelings.overruled.0;
+        });
+    }
+
+    /// What a party feels now.
+    pub fn satisfaction_terms(&self, run: &Run, members: &Members, finance: &Finance, party: PartyId) -> Satisfaction {
+        let ahead =
+            if members.does_exit_order_matter(run) { finance.claims_ahead_of(run, members, Some(party)) } else { Money(0) };
+        self.satisfaction_in_queue(run, members, finance, party, ahead)
+    }
+
+    /// The same for a party that stands behind others who claim this much.
+    fn satisfaction_in_queue(
+        &self,
+        run: &Run,
+        members: &Members,
+        finance: &Finance,
+        party: PartyId,
+        ahead: Money,
+    ) -> Satisfaction {
+        let p = party.idx();
+        let feelings = &run.in_force.organisation.feelings;
+        Satisfaction {
+            satisfaction: members.table.satisfaction()[p],
+            distance: feelings.distance.0 * members.table.off_course()[p],
+            contagion: feelings.contagion.0 * self.sentiment.exit_contagion,
+            waiting: if ahead > Money(0) {
+                feelings.waiting.0 * finance.loss_from_waiting(run, members, party, ahead)
+            } else {
+                0.0
+            },
+        }
+    }
+
+    /// How far consecutive parties are above the levels below which they leave: [`Attitudes::satisfaction_terms`] of all of them together.
+    #[inline(always)]
+    pub fn fill_exit_margins(&self, run: &Run, members: &Members, finance: &Finance, range: Range<usize>, patience: &mut [f64]) {
+        let (satisfaction, off_course) = (members.table.satisfaction(), members.table.off_course());
+        let thresholds = &members.table.exit_threshold()[range.clone()];
+        if members.does_exit_order_matter(run) {
+            return self.fill_margins_in_queue(run, members, finance, range, patience);
+        }
+        let feelings = &run.in_force.organisation.feelings;
+        let (weight, contagion) = (feelings.distance.0, feelings.contagion.0 * self.sentiment.exit_contagion);
+        let columns = satisfaction[range.clone()].iter().zip(&off_course[range]).zip(thresholds);
+        for (patience, ((felt, off), threshold)) in patience.iter_mut().zip(columns) {
+            *patience = Satisfaction { satisfaction: *felt, distance: weight * off, contagion, waiting: 0.0 }.level() - threshold;
+        }
+    }
+
+    #[inline(never)]
+    fn fill_margins_in_queue(&self, run: &Run, members: &Members, finance: &Finance, range: Range<usize>, patience: &mut [f64]) {
+        let all = finance.claims_ahead_of(run, members, None);
+        for (patience, party) in patience.iter_mut().zip(range.map(PartyId::at)) {
+            let ahead =
+                if members.table.on_notice()[party.idx()] { finance.claims_ahead_of(run, members, Some(party)) } else { all };
+            *patience = self.satisfaction_in_queue(run, members, finance, party, ahead).level()
+                - members.table.exit_threshold()[party.idx()];
+        }
+    }
+
+    /// The memory of departures fades.
+    pub fn decay_exit_contagion(&mut self, run: &Run) {
+        if self.sentiment.exit_contagion > 0.0 {
+            let days = run.in_force.clock.days_per_tick();
+            let memory = run.in_force.organisation.feelings.memory.in_days();
+            self.sentiment.exit_contagion = behaviour::satisfaction::faded_contagion(self.sentiment.exit_contagion, days, memory);
+            self.sentiment.stir();
+            if self.sentiment.exit_contagion < 1e-6 {
+                self.sentiment.exit_contagion = 0.0;
+            }
+        }
+    }
+}

@@ -1,0 +1,133 @@
+//! Vigilance over spending: caught proposers lose trust, observed thefts are exposed, and pending proposals alarm their readers.
+//!
+#![doc = include_str!("../../description/vigilance.md")]
+
+use crate::behaviour;
+use crate::reuse::reusable;
+use crate::world::{Attitudes, Decisions, Finance, Members, Run, Slot};
+use folkmoot_base::units::{BodyId, Money, PartyId, ProposalId, VersionId};
+
+/// What somebody has lost of its satisfaction over something that is pending.
+#[derive(Clone, Copy, Debug)]
+struct ExpectedLoss {
+    proposal: ProposalId,
+    party: PartyId,
+    felt_loss: f64,
+}
+
+/// What people fear, and what they may talk of tonight.
+#[derive(Default)]
+pub(in crate::world) struct Concerns {
+    /// In order of proposal and party.
+    expected_losses: Vec<ExpectedLoss>,
+    passed_today: Vec<(Slot, BodyId)>,
+    /// The revision of the treasury and the rules by which open proposals were last weighed; `None` once trust has changed.
+    weighed_by: Option<(u64, VersionId)>,
+}
+
+reusable!(Concerns: expected_losses, passed_today);
+
+impl Concerns {
+    /// Forgets what passed yesterday.
+    pub fn begin_tick(&mut self) {
+        self.passed_today.clear();
+    }
+
+    /// What bodies have let pass today.
+    pub fn passed(&self) -> &[(Slot, BodyId)] {
+        &self.passed_today
+    }
+
+    /// A body has let a proposal pass.
+    pub fn note_passed(&mut self, slot: Slot, body: BodyId) {
+        self.passed_today.push((slot, body));
+    }
+}
+
+impl Attitudes {
+    /// Returns whether money, rules or trust have changed since it was last asked.
+    pub fn must_reweigh(&mut self, run: &Run, finance: &Finance) -> bool {
+        let state = Some((finance.treasury.revision(), run.version));
+        std::mem::replace(&mut self.concerns.weighed_by, state) != state
+    }
+
+    /// Returns whether a body has let a proposal pass today.
+    pub fn has_passed_proposals(&self) -> bool {
+        !self.concerns.passed_today.is_empty()
+    }
+
+    /// Closes this share of the gap between the distrust of a party and full distrust.
+    pub fn raise_distrust(&mut self, members: &mut Members, party: PartyId, by: f64) {
+        self.concerns.weighed_by = None;
+        let distrust = members.table.distrust_mut(party);
+        *distrust = behaviour::trust::raised(*distrust, by);
+    }
+
+    /// Work that was done well restores some of the trust in whoever proposed it.
+    pub fn restore_proposer_trust(&mut self, members: &mut Members, decisions: &Decisions, proposal: ProposalId) {
+        let distrust = members.table.distrust_mut(decisions.proposals.proposer()[proposal.idx()]);
+        if *distrust > 0.0 {
+            *distrust = behaviour::trust::distrust_after_work(*distrust);
+            self.concerns.weighed_by = None;
+        }
+    }
+
+    /// Everybody but the insiders loses this much satisfaction, less what it has feared of the proposal already.
+    pub fn feel_theft(&mut self, members: &mut Members, proposal: ProposalId, felt: f64) {
+        let (satisfaction, bought) = members.table.satisfaction_and_insiders();
+        satisfaction.iter_mut().zip(bought).filter(|(_, bought)| !**bought).for_each(|(satisfaction, _)| *satisfaction -= felt);
+        self.concerns.expected_losses.retain(|fear| {
+            let is_his = fear.proposal == proposal;
+            satisfaction[fear.party.idx()] += if is_his { fear.felt_loss.min(felt) } else { 0.0 };
+            !is_his
+        });
+        self.sentiment.stir();
+    }
+
+    /// Somebody has read what only time can stop any more, and thinks ill of it.
+    ///
+    /// * `bad`: how ill, units of merit.
+    pub fn anticipate_loss(
+        &mut self,
+        (run, decisions): (&Run, &Decisions),
+        members: &mut Members,
+        party: PartyId,
+        slot: Slot,
+        bad: f64,
+    ) {
+        let proposal = decisions.states[slot.idx()].proposal;
+        let felt_loss = behaviour::satisfaction::loss_from_dread(
+            run.in_force.organisation.vigilance.reaction.0,
+            decisions.proposals.stakes()[proposal.idx()],
+            bad,
+        );
+        let place = self.concerns.expected_losses.binary_search_by_key(&(proposal, party), |fear| (fear.proposal, fear.party));
+        let more = felt_loss - place.map_or(0.0, |before| self.concerns.expected_losses[before].felt_loss);
+        if more > 0.0 {
+            *members.table.satisfaction_mut(party) -= more;
+            match place {
+                Ok(before) => self.concerns.expected_losses[before].felt_loss = felt_loss,
+                Err(place) => self.concerns.expected_losses.insert(place, ExpectedLoss { proposal, party, felt_loss }),
+            }
+            self.sentiment.stir();
+        }
+    }
+
+    /// What was feared of a proposal is over if it is not carried out. If it is, a theft is remembered until it is discovered, and
+    /// whatever else it was shows when the work is done.
+    pub fn settle_expected_losses(
+        &mut self,
+        members: &mut Members,
+        decisions: &Decisions,
+        proposal: ProposalId,
+        is_executed: bool,
+    ) {
+        if is_executed && decisions.proposals.diverted()[proposal.idx()] > Money(0) {
+            return;
+        }
+        for fear in self.concerns.expected_losses.extract_if(.., |fear| fear.proposal == proposal).filter(|_| !is_executed) {
+            *members.table.satisfaction_mut(fear.party) += fear.felt_loss;
+            self.sentiment.stir();
+        }
+    }
+}

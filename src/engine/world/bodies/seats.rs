@@ -1,0 +1,369 @@
+//! Who sits in which body, and what each seat weighs in each stage.
+
+use super::row_layout::{Electorate, RowLayout, RowSpec};
+use super::seat_run::SeatRun;
+use super::weight_snapshots::{WeightSnapshots, WeightTable};
+use crate::reuse::take_each;
+use crate::scenario::Scenario;
+use crate::world::MemberTable;
+use folkmoot_base::rules::federation::{Federation, Party};
+use folkmoot_base::rules::weight::{Basis, Totals};
+use folkmoot_base::rules::{GroupFacts, Side, Vote, Weighting};
+use folkmoot_base::units::{BodyId, GroupId, PartyId, SourceId, StageId, VersionId, Weight};
+use std::sync::Arc;
+
+/// A stage as it applies to the proposals of one source.
+#[derive(Clone, Debug)]
+pub struct StageRow {
+    /// The deciding body; `None` where time alone decides.
+    pub body: Option<BodyId>,
+    /// Seats of the body that take part.
+    pub seats: u32,
+    /// Which weights are those of their holders.
+    weight_table_idx: usize,
+    /// All seats with their weight.
+    pub electorate: Side,
+    /// The same, run by run.
+    pub groups: Vec<GroupFacts>,
+}
+
+/// Bodies and stages.
+#[derive(Clone, Debug, Default)]
+pub struct Seats {
+    seat_runs_by_body: Vec<Vec<SeatRun>>,
+    layout: RowLayout,
+    rules_version: u16,
+    stage_rows: Vec<StageRow>,
+    snapshots: WeightSnapshots,
+    version: u64,
+    /// By body and seat: whether it is empty; no entries where all are held.
+    is_vacant: Vec<Vec<bool>>,
+    /// Whether open stages have yet to learn of a change in who holds a seat.
+    have_changed_hands: bool,
+}
+
+impl Seats {
+    /// The runs of seats of a body.
+    pub fn runs(&self, body: BodyId) -> &[SeatRun] {
+        &self.seat_runs_by_body[body.idx()]
+    }
+
+    /// Number of chairs of a body, those kept for newcomers included.
+    pub fn n_seats(&self, body: BodyId) -> u32 {
+        self.runs(body).iter().map(|run| run.capacity).sum()
+    }
+
+    /// Everybody with a chair in a body, in seat order; where seats are elected, not all of them hold theirs.
+    pub fn chairs(&self, body: BodyId) -> impl Iterator<Item = PartyId> + Clone + '_ {
+        self.runs(body).iter().flat_map(SeatRun::parties).map(PartyId::at)
+    }
+
+    /// Everybody with a chair in a body, with the number of that chair.
+    pub(in crate::world) fn numbered_chairs(&self, body: BodyId) -> impl Iterator<Item = (u32, PartyId)> + '_ {
+        self.runs(body).iter().flat_map(SeatRun::occupied).map(|(seat, party)| (seat, PartyId::at(party)))
+    }
+
+    /// Gives the next newcomer to a group its chairs, without the seats as yet.
+    pub(in crate::world) fn add_newcomer(&mut self, group: GroupId, party: PartyId) {
+        for body in 0..self.seat_runs_by_body.len() {
+            if let Some(run) = self.seat_runs_by_body[body].iter_mut().find(|run| run.group == group.idx()) {
+                run.len += 1;
+                self.set_held(BodyId::at(body), party, false);
+            }
+        }
+    }
+
+    /// Another version of the rules is in force.
+    pub(in crate::world) fn set_rules_version(&mut self, version: VersionId) {
+        self.rules_version = version.0;
+    }
+
+    /// The party whose chair this is.
+    pub(in crate::world) fn chair(&self, body: BodyId, seat: usize) -> PartyId {
+        let run = self
+            .runs(body)
+            .iter()
+            .rfind(|run| run.seat as usize <= seat && run.capacity > 0)
+            .expect("the first run begins with seat 0");
+        PartyId::at(run.first.idx() + seat - run.seat as usize)
+    }
+
+    /// Whether a seat is held: not by a candidate who lost, a suspended or removed member, a newcomer who must still wait, or a
+    /// group that has its seats only in another version of the rules.
+    pub fn is_held(&self, body: BodyId, seat: u32) -> bool {
+        self.is_vacant.get(body.idx()).is_none_or(|vacant| vacant.get(seat as usize) != Some(&true))
+    }
+
+    /// The members of a body in seat order.
+    pub fn members(&self, body: BodyId) -> impl Iterator<Item = PartyId> + Clone + '_ {
+        let is_vacant = self.is_vacant.get(body.idx()).map_or(&[][..], Vec::as_slice);
+        let held =
+            self.runs(body).iter().flat_map(SeatRun::occupied).filter(|(seat, _)| is_vacant.get(*seat as usize) != Some(&true));
+        held.map(|(_, party)| PartyId::at(party))
+    }
+
+    /// Whether any member of a body may be without its seat.
+    pub(in crate::world) fn has_vacancies(&self, body: BodyId) -> bool {
+        !self.is_vacant[body.idx()].is_empty()
+    }
+
+    /// Marks all seats of a body as held, or all as vacant.
+    pub(in crate::world) fn set_all_held(&mut self, body: BodyId, are_held: bool) {
+        let n_vacant = if are_held { 0 } else { self.n_seats(body) as usize };
+        self.is_vacant[body.idx()].clear();
+        self.is_vacant[body.idx()].resize(n_vacant, true);
+    }
+
+    /// Marks a party's seat in a body, if it has one, as held or vacant.
+    pub(in crate::world) fn set_held(&mut self, body: BodyId, party: PartyId, is_held: bool) {
+        if let Some(seat) = self.seat_of(body, party) {
+            let n_seats = self.n_seats(body) as usize;
+            self.is_vacant[body.idx()].resize(n_seats, false);
+            self.is_vacant[body.idx()][seat as usize] = !is_held;
+        }
+    }
+
+    /// The number of a party's chair in a body.
+    pub(in crate::world) fn seat_of(&self, body: BodyId, party: PartyId) -> Option<u32> {
+        self.runs(body).iter().find(|run| run.parties().contains(&party.idx())).map(|run| run.seat + party.0 - run.first.0)
+    }
+
+    /// Everybody holds a seat, version 0 is in force, and nothing is weighed yet.
+    pub(in crate::world) fn restart(&mut self, scenario: &Scenario) {
+        let n_bodies = scenario.bodies.len();
+        self.snapshots.forget();
+        *self = Seats {
+            seat_runs_by_body: take_each(&mut self.seat_runs_by_body, n_bodies),
+            layout: if self.layout.is_empty() { RowLayout::of(scenario) } else { std::mem::take(&mut self.layout) },
+            // Weighing writes every field of a row.
+            stage_rows: std::mem::take(&mut self.stage_rows),
+            snapshots: std::mem::take(&mut self.snapshots),
+            is_vacant: take_each(&mut self.is_vacant, n_bodies),
+            ..Seats::default()
+        };
+        for (runs, body) in self.seat_runs_by_body.iter_mut().zip(&scenario.bodies) {
+            let mut seat = 0;
+            for id in &body.groups_in_any_version {
+                let group = &scenario.groups[id.idx()];
+                let len = if group.membership.later { 0 } else { group.count };
+                runs.push(SeatRun { group: id.idx(), first: group.first, len, seat, capacity: group.n_rows() });
+                seat += group.n_rows();
+            }
+        }
+    }
+
+    /// The row of a stage for a source, in the version in force.
+    pub fn row_of(&self, source: SourceId, stage: StageId) -> usize {
+        self.row_in(VersionId(self.rules_version), source, stage)
+    }
+
+    /// The row of a stage for a source, in some version.
+    pub fn row_in(&self, version: VersionId, source: SourceId, stage: StageId) -> usize {
+        self.layout.row_of(version, source, stage)
+    }
+
+    /// The row that stands for all rows of a stage of the same kind and name.
+    pub(in crate::world) fn shared_row(&self, row: usize) -> usize {
+        self.layout.rows[row].shared_row
+    }
+
+    /// A row.
+    pub fn row(&self, row: usize) -> &StageRow {
+        &self.stage_rows[row]
+    }
+
+    /// Those who hold a seat of a row, in seat order: their run, who they are, and what they weigh. Whoever takes no part weighs
+    /// nothing.
+    ///
+    /// * `active`: by party, whether it is still there.
+    pub fn holders<'a>(&'a self, row: usize, active: &'a [bool]) -> impl Iterator<Item = (usize, PartyId, Weight)> + 'a {
+        let StageRow { body, seats, weight_table_idx, .. } = &self.stage_rows[row];
+        let (weight_table_idx, roll) =
+            (self.snapshots.get(*weight_table_idx), BodySeats::for_body(&self.seat_runs_by_body, &self.is_vacant, *body, active));
+        roll.seats().filter_map(move |(seat, run, holder)| {
+            holder.map(|party| (run, PartyId::at(party), if seat < *seats { weight_table_idx[party] } else { Weight(0) }))
+        })
+    }
+
+    /// What parties weigh in a row, now; `None`: where nobody is asked.
+    pub(in crate::world) fn weights(&self, row: Option<usize>) -> Arc<WeightTable> {
+        row.map_or_else(|| self.snapshots.nothing(), |row| Arc::clone(self.snapshots.get(self.stage_rows[row].weight_table_idx)))
+    }
+
+    /// One vote for each party.
+    pub(in crate::world) fn equal_weights(&mut self, n_parties: usize) -> Arc<WeightTable> {
+        self.snapshots.equal(n_parties)
+    }
+
+    /// Changes whenever anybody's weight may have changed.
+    pub fn version(&self) -> u64 {
+        self.version
+    }
+
+    /// Number of rows.
+    pub fn n_rows(&self) -> usize {
+        self.stage_rows.len()
+    }
+
+    /// Weighs the seats of every row anew, for those who hold them now.
+    pub(in crate::world) fn rebuild_stage_rows(&mut self, scenario: &Scenario, parties: &MemberTable) {
+        self.version += 1;
+        let empty = || StageRow { body: None, seats: 0, weight_table_idx: 0, electorate: Side::default(), groups: Vec::new() };
+        self.stage_rows.resize_with(self.layout.rows.len(), empty);
+        let mut n_weight_tables = 0;
+        for at in 0..self.layout.rows.len() {
+            let RowSpec { electorate, same_electorate_as, .. } = self.layout.rows[at];
+            if same_electorate_as < at {
+                let (done, rest) = self.stage_rows.split_at_mut(at);
+                rest[0].copy_from(&done[same_electorate_as]);
+            } else {
+                self.stage_rows[at].weight_table_idx = n_weight_tables;
+                n_weight_tables += 1;
+                self.weigh_row(scenario, at, electorate, parties);
+            }
+        }
+    }
+
+    fn weigh_row(&mut self, scenario: &Scenario, at: usize, electorate: Electorate, parties: &MemberTable) {
+        let Electorate { body, weighting, is_alone, chair, chair_office } = electorate;
+        let holder = |office| self.members(office).find(|party| parties.active()[party.idx()]);
+        let officer = chair_office.map(holder);
+        let deputy = chair_office.and_then(|office| scenario.bodies[office.idx()].eligibility.deputy).and_then(holder);
+        let roll = BodySeats::for_body(&self.seat_runs_by_body, &self.is_vacant, body, parties.active());
+        let table = self.snapshots.draft(roll.seat_runs);
+        fill_seat_weights(table, roll, weighting, (parties, scenario.per_hundredth));
+        if let Some(federation) = body.and_then(|body| scenario.bodies[body.idx()].federation.as_ref()) {
+            apportion_group_votes(table, roll, federation);
+        }
+        let total: Weight = table.all().iter().copied().sum();
+        table.all().iter_mut().for_each(|weight| *weight = weighting.capped(*weight, total));
+        let seated = |party: PartyId| roll.seats().filter_map(|(.., holder)| holder).find(|p| *p == party.idx());
+        let chair = officer.map_or_else(|| chair.and_then(|group| roll.first_holder(group)), |officer| officer.and_then(seated));
+        // A deputy gets one unit and the chair a second, so the deputy's decides only a tie in which the chair takes no side.
+        let deputy = deputy.and_then(seated).filter(|deputy| Some(*deputy) != chair);
+        for p in [chair, deputy, deputy.and(chair)].into_iter().flatten() {
+            table.of_mut(p..p + 1)[0] += Vote::CASTING_WEIGHT;
+        }
+        let row = &mut self.stage_rows[at];
+        row.body = body;
+        row.count_held_seats(roll, table, is_alone);
+        self.snapshots.adopt(row.weight_table_idx, roll.seats().filter_map(|(_, _, holder)| holder), parties.group().len());
+    }
+
+    /// Returns whether open stages have yet to learn of a change in who holds a seat.
+    pub(in crate::world) fn have_changed_hands(&self) -> bool {
+        self.have_changed_hands
+    }
+
+    /// Seats have changed hands.
+    pub(in crate::world) fn note_change_of_hands(&mut self) {
+        self.have_changed_hands = true;
+    }
+
+    /// Returns whether seats have changed hands since this was last asked.
+    pub(in crate::world) fn take_change_of_hands(&mut self) -> bool {
+        std::mem::take(&mut self.have_changed_hands)
+    }
+}
+
+impl StageRow {
+    /// Counts the seats that are held.
+    fn count_held_seats(&mut self, roll: BodySeats, table: &WeightTable, is_alone: bool) {
+        self.groups.clear();
+        self.groups.resize(roll.seat_runs.len(), GroupFacts::default());
+        self.electorate = Side::default();
+        self.seats = 0;
+        for (seat, idx, holder) in roll.seats() {
+            let taken = is_alone && self.electorate.seats == 1;
+            if let Some(holder) = holder.filter(|_| !taken) {
+                let weight = table[holder];
+                self.electorate.add(weight);
+                self.groups[idx].electorate.add(weight);
+            }
+            if !taken {
+                self.seats = seat + 1;
+            }
+        }
+    }
+
+    /// Another row of the same body, weighed in the same way.
+    fn copy_from(&mut self, same: &StageRow) {
+        let StageRow { body, seats, weight_table_idx, electorate, groups } = same;
+        (self.body, self.seats, self.weight_table_idx, self.electorate) = (*body, *seats, *weight_table_idx, *electorate);
+        self.groups.clone_from(groups);
+    }
+}
+
+/// The seats of a body, and who holds them.
+#[derive(Clone, Copy)]
+struct BodySeats<'a> {
+    seat_runs: &'a [SeatRun],
+    is_vacant: &'a [bool],
+    is_party_active: &'a [bool],
+}
+
+impl<'a> BodySeats<'a> {
+    fn for_body(
+        seat_runs: &'a [Vec<SeatRun>],
+        is_vacant: &'a [Vec<bool>],
+        body: Option<BodyId>,
+        is_party_active: &'a [bool],
+    ) -> BodySeats<'a> {
+        let seat_runs: &[SeatRun] = body.map_or(&[], |body| &seat_runs[body.idx()]);
+        let is_vacant = body.and_then(|body| is_vacant.get(body.idx())).map_or(&[][..], Vec::as_slice);
+        BodySeats { seat_runs, is_vacant, is_party_active }
+    }
+
+    /// Every seat: its number, its run, and the party that holds it; `None` for one that nobody holds.
+    fn seats(self) -> impl Iterator<Item = (u32, usize, Option<usize>)> + 'a {
+        let chairs = self.seat_runs.iter().enumerate().flat_map(|(idx, run)| run.occupied().map(move |(seat, p)| (seat, idx, p)));
+        chairs.map(move |(seat, idx, p)| (seat, idx, self.holder(seat, p)))
+    }
+
+    /// The party, if it holds this seat of its.
+    fn holder(self, seat: u32, p: usize) -> Option<usize> {
+        (self.is_party_active[p] && self.is_vacant.get(seat as usize) != Some(&true)).then_some(p)
+    }
+
+    /// The first member of a group who holds a seat.
+    fn first_holder(self, group: GroupId) -> Option<usize> {
+        self.seats().filter(|(_, run, _)| self.seat_runs[*run].group == group.idx()).find_map(|(.., holder)| holder)
+    }
+
+    /// Seats of a run that are held.
+    fn n_held_seats(self, run: &SeatRun) -> u32 {
+        let held = run.occupied().filter(|(seat, p)| self.holder(*seat, *p).is_some());
+        u32::try_from(held.count()).expect("seats are counted in u32")
+    }
+}
+
+/// What every seat weighs for itself; one that nobody holds weighs nothing.
+fn fill_seat_weights(
+    table: &mut WeightTable,
+    roll: BodySeats,
+    weighting: Weighting,
+    (parties, per_hundredth): (&MemberTable, u64),
+) {
+    let mut all = Totals::default();
+    if matches!(weighting.basis, Basis::Mixed(_)) {
+        roll.seats().filter_map(|(_, _, holder)| holder).for_each(|p| all.add(&parties.holdings(p, per_hundredth)));
+    }
+    let weight =
+        |holder: Option<usize>| holder.map_or(Weight(0), |p| weighting.uncapped(&parties.holdings(p, per_hundredth), &all));
+    for run in roll.seat_runs {
+        let seats = run.occupied().zip(table.of_mut(run.parties()));
+        seats.for_each(|((seat, p), own)| *own = weight(roll.holder(seat, p)));
+    }
+}
+
+/// Shares the votes out among groups.
+fn apportion_group_votes(table: &mut WeightTable, roll: BodySeats, federation: &Federation) {
+    let seats = roll.seat_runs.iter().map(|run| roll.n_held_seats(run)).sum();
+    let groups = u32::try_from(roll.seat_runs.iter().filter(|run| roll.n_held_seats(run) > 0).count()).expect("groups are few");
+    for (place, run) in roll.seat_runs.iter().enumerate() {
+        let own = table.of_mut(run.parties());
+        let whole: Weight = own.iter().copied().sum();
+        let pot = federation.pot(Party { place, seats: roll.n_held_seats(run) }, groups, seats);
+        own.iter_mut().for_each(|weight| *weight = Federation::part(pot, *weight, whole));
+    }
+}

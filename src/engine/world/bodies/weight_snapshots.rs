@@ -1,0 +1,116 @@
+//! Snapshots of voting weight in a stage. Proposals that enter the stage share the latest one; later changes in holdings affect
+//! only later proposals.
+
+use super::seat_run::SeatRun;
+use folkmoot_base::units::Weight;
+use std::ops::{Index, Range};
+use std::sync::Arc;
+
+/// Weights by party, from the first party of a body to its last.
+#[derive(Clone, Debug, Default)]
+pub(in crate::world) struct WeightTable {
+    first_party: usize,
+    weights: Vec<Weight>,
+}
+
+impl WeightTable {
+    /// Forgets all weights: those in these runs of seats weigh nothing so far.
+    fn restart(&mut self, runs: &[SeatRun]) {
+        self.first_party = runs.iter().map(|run| run.parties().start).min().unwrap_or(0);
+        let end = runs.iter().map(|run| run.first.idx() + run.capacity as usize).max().unwrap_or(0);
+        self.weights.clear();
+        self.weights.resize(end - self.first_party, Weight(0));
+    }
+
+    /// Of consecutive parties.
+    pub fn of(&self, range: Range<usize>) -> &[Weight] {
+        &self.weights[range.start - self.first_party..range.end - self.first_party]
+    }
+
+    /// The same, to be changed.
+    pub fn of_mut(&mut self, range: Range<usize>) -> &mut [Weight] {
+        &mut self.weights[range.start - self.first_party..range.end - self.first_party]
+    }
+
+    /// Of everybody.
+    pub fn all(&mut self) -> &mut [Weight] {
+        &mut self.weights
+    }
+}
+
+impl Index<usize> for WeightTable {
+    type Output = Weight;
+    fn index(&self, party: usize) -> &Weight {
+        &self.weights[party - self.first_party]
+    }
+}
+
+/// Weights that are in force, and some that were: proposals that came before they changed still read them.
+#[derive(Clone, Debug, Default)]
+pub(in crate::world) struct WeightSnapshots {
+    current: Vec<Arc<WeightTable>>,
+    past: Vec<Arc<WeightTable>>,
+    draft: WeightTable,
+    /// What those weigh who were never asked.
+    empty_table: Arc<WeightTable>,
+    /// Filled when it is first needed.
+    equal_table: Arc<WeightTable>,
+}
+
+impl WeightSnapshots {
+    /// Nothing is in force: whoever has left must not weigh what they did in another run.
+    pub fn forget(&mut self) {
+        for table in &mut self.current {
+            Arc::get_mut(table).expect("nobody reads weights between two runs").restart(&[]);
+        }
+    }
+
+    /// Weights that are in force.
+    pub fn get(&self, at: usize) -> &Arc<WeightTable> {
+        &self.current[at]
+    }
+
+    /// No weights, for proposals that nobody acts on.
+    pub fn nothing(&self) -> Arc<WeightTable> {
+        Arc::clone(&self.empty_table)
+    }
+
+    /// One vote for each party.
+    pub fn equal(&mut self, n_parties: usize) -> Arc<WeightTable> {
+        if self.equal_table.weights.len() < n_parties {
+            self.equal_table = Arc::new(WeightTable { first_party: 0, weights: vec![Weight::ONE; n_parties] });
+        }
+        Arc::clone(&self.equal_table)
+    }
+
+    /// New weights, to be filled in: those in these runs of seats weigh nothing so far.
+    pub fn draft(&mut self, runs: &[SeatRun]) -> &mut WeightTable {
+        self.draft.restart(runs);
+        &mut self.draft
+    }
+
+    /// Puts the draft into force, unless everybody who holds a seat weighs what it did: whoever has left acts no more.
+    ///
+    /// * `n_parties`: how many there are in all, so that a buffer serves any body.
+    pub fn adopt(&mut self, at: usize, mut holders: impl Iterator<Item = usize>, n_parties: usize) {
+        let WeightSnapshots { current, past, draft, .. } = self;
+        let new = || Arc::new(WeightTable { first_party: 0, weights: Vec::with_capacity(n_parties) });
+        if at == current.len() {
+            current.push(new());
+        }
+        let table = &mut current[at];
+        let covers = (table.first_party, table.weights.len()) == (draft.first_party, draft.weights.len());
+        if covers && holders.all(|party| table[party] == draft[party]) {
+            return;
+        }
+        if Arc::strong_count(table) > 1 {
+            match past.iter_mut().find(|past| Arc::strong_count(past) == 1) {
+                Some(unread) => std::mem::swap(table, unread),
+                None => past.push(std::mem::replace(table, new())),
+            }
+        }
+        let table = Arc::get_mut(table).expect("nobody else reads it");
+        table.first_party = draft.first_party;
+        table.weights.clone_from(&draft.weights);
+    }
+}

@@ -1,0 +1,94 @@
+//! Counts the ballots of a stage by group, or with the weight that silent members have delegated.
+
+use super::stage_state::DelegatedWeight;
+use crate::world::attention::readers::{Flags, StageAction};
+use crate::world::{Bodies, Decisions, Run, Slot};
+use folkmoot_base::rules::delegation::liquid::{self, Passing};
+use folkmoot_base::rules::{Count, Side};
+use folkmoot_base::units::PartyId;
+
+impl Decisions<'_> {
+    /// Counts again where somebody who was spoken for may have left.
+    pub fn recount_delegated_votes(&mut self, run: &Run, bodies: &Bodies) {
+        for at in 0..self.open_proposals.open().len() {
+            let slot = self.open_proposals.open()[at];
+            let stage_state = self.stage_state(slot);
+            if !stage_state.live || stage_state.mandates.is_empty() {
+                continue;
+            }
+            if let Some(rule) = self.stage(slot).mechanism.delegation() {
+                self.count_with_delegates(run, bodies, rule, slot);
+            }
+        }
+    }
+
+    /// Counts the ballots of each group by themselves.
+    pub fn count_by_group(&mut self, bodies: &Bodies, slot: Slot) {
+        let states = &mut self.states;
+        let seats = &bodies.seats;
+        let state = &mut states[slot.idx()];
+        let Some(body) = seats.row(state.stage_state.row).body else { return };
+        let readers = &state.readers;
+        for (run, group) in seats.runs(body).iter().zip(&mut state.stage_state.groups) {
+            (group.approvals, group.refusals) = (Side::default(), Side::default());
+            for p in run.parties() {
+                match readers.act[p] {
+                    StageAction::Yes => group.approvals.add(state.stage_state.weight[p]),
+                    StageAction::No | StageAction::Veto | StageAction::Abstain => group.refusals.add(state.stage_state.weight[p]),
+                    StageAction::None | StageAction::Judged | StageAction::Stands => {}
+                }
+            }
+        }
+    }
+
+    /// Counts the ballots of a stage anew, each with what it carries for those who are silent.
+    pub fn count_with_delegates(&mut self, run: &Run, bodies: &Bodies, rule: Passing, slot: Slot) {
+        let kind = self.kind_of(run, self.states[slot.idx()].proposal);
+        let delegates = bodies.delegates(kind);
+        let states = &mut self.states;
+        let seats = &bodies.seats;
+        let state = &mut states[slot.idx()];
+        let Some(body) = seats.row(state.stage_state.row).body else { return };
+
+        let mut mandates = std::mem::take(&mut state.stage_state.mandates);
+        mandates.clear();
+        mandates.resize(state.readers.act.len(), DelegatedWeight::default());
+        let readers = &state.readers;
+        let sits = |p: usize| readers.marks[p].any(Flags::SEATED);
+        let votes = |p: usize| sits(p) && readers.act[p].is_ballot();
+        // Whoever sat when the stage opened is counted, whatever an election has changed since.
+        for party in seats.chairs(body).filter(|party| sits(party.idx())) {
+            let p = party.idx();
+            let next = |at: usize| delegates[at].map(PartyId::idx).filter(|next| sits(*next));
+            let Some((voter, hops)) = liquid::follow(p, rule.hops, next, votes) else { continue };
+            mandates[p].spoken_for = hops > 0;
+            let side = &mut mandates[voter].side;
+            side.seats += 1;
+            if hops > 0 {
+                side.weight += rule.passed_on(state.stage_state.weight[p], hops);
+            }
+        }
+        let (mut count, mut own_ballots) = (Count::default(), Count::default());
+        let (mut vetoes, mut own_vetoes) = (Side::default(), Side::default());
+        for p in (0..mandates.len()).filter(|p| votes(*p)) {
+            let (side, own) = (&mut mandates[p].side, state.stage_state.weight[p]);
+            side.weight = rule.carried(own, side.weight, state.stage_state.electorate.weight);
+            let (choice, own_choice) = match readers.act[p] {
+                StageAction::Yes => (&mut count.yes, &mut own_ballots.yes),
+                StageAction::No | StageAction::Veto => (&mut count.no, &mut own_ballots.no),
+                StageAction::None | StageAction::Abstain | StageAction::Judged | StageAction::Stands => {
+                    (&mut count.abstain, &mut own_ballots.abstain)
+                }
+            };
+            *choice = *choice + *side;
+            own_choice.add(own);
+            if readers.act[p] == StageAction::Veto {
+                vetoes = vetoes + *side;
+                own_vetoes.add(own);
+            }
+        }
+        (state.stage_state.count, state.stage_state.objections) = (count, vetoes);
+        state.stage_state.own_ballots = Some((own_ballots, own_vetoes));
+        state.stage_state.mandates = mandates;
+    }
+}

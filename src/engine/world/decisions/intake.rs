@@ -1,0 +1,111 @@
+//! Enters a submitted idea as a proposal, and tells those who know it already.
+
+use crate::behaviour;
+use crate::world::attention::participation::draw_interest;
+use crate::world::attention::reading::JudgementContext;
+use crate::world::attention::scrutiny::Scrutiny;
+use crate::world::{Decisions, Idea, Members, Run, Slot, Work};
+use folkmoot_base::units::{Money, PartyId, ProposalId, Tick};
+
+/// How an idea is met when it is submitted.
+pub(in crate::world) struct Reception {
+    pub scrutiny: Scrutiny,
+    /// The part of its cost that would go where it should not.
+    pub diverted: Money,
+    pub is_from_adversary: bool,
+    /// Whether the insiders oppose it.
+    pub is_obstructed: bool,
+}
+
+impl<'s> Decisions<'s> {
+    /// Adds a row to the table of proposals, and gives it a slot.
+    pub fn enter_proposal(
+        &mut self,
+        run: &Run<'s>,
+        members: &Members,
+        work: &Work,
+        idea: &Idea,
+        reception: Reception,
+    ) -> (ProposalId, Slot) {
+        let Reception { scrutiny: Scrutiny { stakes, payer_stakes, need, strain }, diverted, is_from_adversary, is_obstructed } =
+            reception;
+        let (scenario, proposal) = (run.in_force, ProposalId::at(self.proposals.count()));
+        let source = &scenario.sources[idea.source.idx()];
+        let course_worth = work.position.worth_of(&idea.step);
+        // A hollow package delivers what the rest of its money pays for. It is harmful whatever that is, by as much as it loses.
+        let hollow = if diverted > Money(0) { diverted.major() / idea.cost.major() } else { 0.0 };
+        let (merit, loss) = (idea.merit * (1.0 - hollow), scenario.value.diversion_loss.0 * hollow);
+        let worth = if diverted > Money(0) { -loss.max(f64::MIN_POSITIVE) } else { merit + course_worth };
+        let doubt = behaviour::trust::doubt(
+            scenario.organisation.vigilance.suspicion.value(),
+            members.table.distrust()[idea.proposer.idx()],
+        );
+        // A motion counts as neither good nor harmful, and nobody suspects it.
+        let (worth, doubt) = if idea.motion.is_some() { (0.0, 0.0) } else { (worth, doubt) };
+        let interest = draw_interest(run, idea.lineage);
+        let table = &mut self.proposals;
+        table.source.push(idea.source);
+        table.version.push(run.day_zero.route_version(run.version, source.kind));
+        table.lineage.push(idea.lineage);
+        table.arrival.push(idea.arrival_number);
+        table.proposer.push(idea.proposer);
+        table.cost.push(idea.cost);
+        table.size.push(idea.size);
+        table.stakes.push(stakes);
+        table.payer_stakes.push(payer_stakes);
+        table.strain.push(strain);
+        table.need.push(need / interest);
+        table.interest.push(interest);
+        table.doubt.push(doubt);
+        table.shared_error.push(idea.shared_error);
+        table.told.push(false);
+        table.suspected.push(false);
+        table.merit.push(merit);
+        table.loss.push(loss);
+        table.risk.push(idea.risk);
+        table.step.push(idea.step);
+        table.pull.push(idea.step_fraction);
+        table.origin.push(*work.position.course());
+        table.worth.push(worth);
+        table.first_worth.push(worth);
+        table.submitted.push(run.now);
+        table.delivered.push(0.0);
+        table.revisions.push(0);
+        table.local.push(true);
+        table.diverted.push(diverted);
+        table.stolen.push(Money(0));
+        table.subject.push(idea.motion.map(|motion| motion.subject));
+        table.adversary.push(is_from_adversary);
+        table.obstructed.push(is_obstructed);
+        table.adversary_decisive.push(false);
+        table.outcome.push(None);
+        table.decided.push(Tick::NEVER);
+        table.completed.push(Tick::NEVER);
+
+        let slot = self.allocate_slot(run, proposal);
+        self.proposals.slot.push(slot);
+        self.states[slot.idx()].motion = idea.motion;
+        (proposal, slot)
+    }
+
+    /// Whoever brings a proposal forward knows it, and so do the adversary's insiders if they are to support or oppose it.
+    pub fn inform_originators(&mut self, run: &Run, members: &Members, slot: Slot) {
+        let at = self.states[slot.idx()].proposal.idx();
+        self.inform_party(run, members, slot, self.proposals.proposer[at]);
+        if self.is_from_adversary(slot) || self.proposals.obstructed[at] {
+            for p in 0..members.table.bought().len() {
+                if members.table.bought()[p] {
+                    self.inform_party(run, members, slot, PartyId::at(p));
+                }
+            }
+        }
+    }
+
+    /// A party knows a proposal that is new without having to read it.
+    pub fn inform_party(&mut self, run: &Run, members: &Members, slot: Slot, party: PartyId) {
+        let Run { in_force: scenario, rng: dice, .. } = run;
+        let Decisions { states, proposals, .. } = self;
+        let parties = &members.table;
+        JudgementContext { scenario, dice, parties, proposals }.read(&mut states[slot.idx()], party);
+    }
+}

@@ -1,0 +1,181 @@
+//! The phases of each change, from waiting to expiry.
+
+use super::forecast::ForecastBuffers;
+use crate::event::Event;
+use crate::reuse::reusable;
+use crate::scenario::{Change, ChangeSet};
+use crate::world::{Attitudes, Bodies, Evolution, Members, Run, Subject};
+use folkmoot_base::dice::{Key, Purpose};
+use folkmoot_base::units::{ChangeId, PartyId, Tick, VersionId};
+
+/// Where a change stands.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Phase {
+    /// Its gates are read from this morning on.
+    Waiting(Tick),
+    /// Its motion is open.
+    Proposed,
+    /// It begins next morning.
+    Passed,
+    /// It expires on this morning.
+    InForce(Tick),
+    /// It has expired, but the motion to confirm it is open.
+    AwaitsConfirmation,
+    /// It was confirmed after it expired, and returns next morning.
+    Confirmed,
+}
+
+#[derive(Clone, Copy)]
+struct ChangeState {
+    phase: Phase,
+    first_began: Option<Tick>,
+    /// When the motion to confirm it is due.
+    confirmation_due: Tick,
+    is_confirmation_open: bool,
+}
+
+/// The state of every change.
+#[derive(Default)]
+pub(in crate::world) struct Changes {
+    states: Vec<ChangeState>,
+    in_force: ChangeSet,
+}
+
+reusable!(Changes: states);
+
+impl Changes {
+    /// Every change waits for its day.
+    pub fn start(&mut self, changes: &[Change]) {
+        self.states.extend(changes.iter().map(|change| ChangeState {
+            phase: Phase::Waiting(if change.never { Tick::NEVER } else { Tick(0) + change.at }),
+            first_began: None,
+            confirmation_due: Tick::NEVER,
+            is_confirmation_open: false,
+        }));
+    }
+
+    /// Returns when a change first began.
+    pub fn first_began(&self, change: ChangeId) -> Option<Tick> {
+        self.states[change.idx()].first_began
+    }
+}
+
+impl Evolution {
+    /// Returns the changes that are in force.
+    pub fn changes_in_force(&self) -> ChangeSet {
+        self.changes.in_force
+    }
+
+    pub fn is_change_waiting(&self, run: &Run, change: ChangeId) -> bool {
+        matches!(self.changes.states[change.idx()].phase, Phase::Waiting(from) if from <= run.now)
+    }
+
+    /// Returns whether the motion to confirm a change is to be brought today.
+    pub fn is_confirmation_due(&self, run: &Run, id: ChangeId) -> bool {
+        self.changes.states[id.idx()].confirmation_due <= run.now
+    }
+
+    /// Begins a change that has passed, or is triggered and needs no motion. Returns whether it returns after a confirmation.
+    pub fn begin_if_due(&mut self, run: &Run, events: &mut Vec<Event>, id: ChangeId, is_triggered: bool) -> Option<bool> {
+        let phase = self.changes.states[id.idx()].phase;
+        let is_due = is_triggered || matches!(phase, Phase::Passed | Phase::Confirmed);
+        is_due.then(|| {
+            self.begin_change(run, events, id, phase == Phase::Confirmed);
+            phase == Phase::Confirmed
+        })
+    }
+
+    /// The motion for a change has been decided.
+    pub fn settle_amendment(&mut self, run: &Run, id: ChangeId, has_passed: bool) {
+        self.changes.states[id.idx()].phase = if has_passed { Phase::Passed } else { resting(run, id) };
+    }
+
+    /// The motion for a change, or for its confirmation, is open.
+    pub fn note_motion(&mut self, id: ChangeId, subject: Subject) {
+        let state = &mut self.changes.states[id.idx()];
+        match subject {
+            Subject::Change(_) => state.phase = Phase::Proposed,
+            _ => (state.confirmation_due, state.is_confirmation_open) = (Tick::NEVER, true),
+        }
+    }
+
+    /// Keeps the buffers of a forecast for the next one.
+    pub fn keep_forecast_buffers(&mut self, buffers: ForecastBuffers) {
+        self.forecast = buffers;
+    }
+
+    /// Give them back with [`Evolution::keep_forecast_buffers`].
+    pub fn lend_forecast_buffers(&mut self) -> ForecastBuffers {
+        std::mem::take(&mut self.forecast)
+    }
+
+    /// Returns the lasting rules without a change, and with it.
+    pub fn versions_without_and_with(&self, run: &Run, id: ChangeId) -> [VersionId; 2] {
+        // A temporary change would hide what the motion does once it has expired.
+        let expires =
+            |other: &ChangeId| matches!(self.changes.states[other.idx()].phase, Phase::InForce(until) if until < Tick::NEVER);
+        let lasting =
+            self.changes.in_force.iter().filter(expires).fold(self.changes.in_force, |set, other| set.with(other, false));
+        [false, true].map(|is_in| run.version_with(lasting.with(id, is_in)))
+    }
+
+    /// Ends a change whose time is up, and returns whether it was.
+    pub fn expire_if_due(&mut self, run: &Run, events: &mut Vec<Event>, id: ChangeId) -> bool {
+        let state = self.changes.states[id.idx()];
+        let is_due = matches!(state.phase, Phase::InForce(until) if until <= run.now);
+        if is_due {
+            let is_undecided = state.is_confirmation_open || state.confirmation_due < Tick::NEVER;
+            self.changes.states[id.idx()].phase = if is_undecided { Phase::AwaitsConfirmation } else { resting(run, id) };
+            self.changes.in_force = self.changes.in_force.with(id, false);
+            events.push(Event::ChangeExpired(id));
+        }
+        is_due
+    }
+
+    fn begin_change(&mut self, run: &Run, events: &mut Vec<Event>, id: ChangeId, is_confirmed: bool) {
+        let (change, now) = (&run.day_zero.changes[id.idx()], run.now);
+        let phase = match change.lasts.filter(|_| !is_confirmed) {
+            Some(lasts) => Phase::InForce(now + lasts),
+            // One that only has effects is over as it begins, and may recur.
+            None if change.edits.is_empty() && !is_confirmed => resting(run, id),
+            None => Phase::InForce(Tick::NEVER),
+        };
+        let confirmation_due = change.confirm.filter(|_| !is_confirmed).map_or(Tick::NEVER, |after| now + after);
+        let state = &mut self.changes.states[id.idx()];
+        *state =
+            ChangeState { phase, first_began: state.first_began.or(Some(now)), confirmation_due, is_confirmation_open: false };
+        self.changes.in_force = self.changes.in_force.with(id, true);
+        events.push(Event::ChangeBegan(id));
+    }
+
+    pub fn settle_confirmation(&mut self, run: &Run, events: &mut Vec<Event>, id: ChangeId, has_passed: bool) {
+        let (resting, state) = (resting(run, id), &mut self.changes.states[id.idx()]);
+        state.is_confirmation_open = false;
+        state.phase = match (state.phase, has_passed) {
+            (Phase::AwaitsConfirmation, true) => Phase::Confirmed,
+            (Phase::AwaitsConfirmation, false) => resting,
+            (_, true) => Phase::InForce(Tick::NEVER),
+            (phase, false) => phase,
+        };
+        events.extend(has_passed.then_some(Event::ChangeConfirmed(id)));
+    }
+}
+
+/// Returns the phase of a change that has ended or failed today.
+fn resting(run: &Run, id: ChangeId) -> Phase {
+    Phase::Waiting(run.day_zero.changes[id.idx()].again_after.map_or(Tick::NEVER, |pause| run.now + pause))
+}
+
+/// Draws the member who brings the motion for a change; `None` if nobody can today.
+pub(in crate::world) fn draw_mover(
+    run: &Run,
+    members: &Members,
+    bodies: &Bodies,
+    attitudes: &Attitudes,
+    change: &Change,
+) -> Option<PartyId> {
+    let body = run.in_force.sources[change.proposed?.idx()].body;
+    let holders = || bodies.seats.members(body).filter(|party| members.table.active()[party.idx()]);
+    let u = run.rng.uniform(Purpose::Proposer, change.key, Key::NONE, run.now.0.into());
+    holders().nth((u * holders().count() as f64) as usize).filter(|_| attitudes.accepts_submissions(members))
+}

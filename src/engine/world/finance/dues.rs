@@ -1,0 +1,140 @@
+//! Collects the members' dues, and keeps the account of who is in arrears.
+//!
+#![doc = include_str!("../../description/dues.md")]
+
+use crate::event::Event;
+use crate::reuse::reusable;
+use crate::scenario::Dues;
+use crate::world::{Finance, Members, Run};
+use folkmoot_base::dice::{Key, Purpose};
+use folkmoot_base::math;
+use folkmoot_base::units::{GroupId, Money, PartyId, Tick, Ticks};
+
+/// The dues of one member.
+#[derive(Clone, Copy, Default)]
+struct Account {
+    /// When the next payment is due; it lies in the past until the member is first asked for dues.
+    next_due: Tick,
+    paid: Money,
+    arrears: Option<Arrears>,
+}
+
+#[derive(Clone, Copy)]
+struct Arrears {
+    /// The day of the first missed payment.
+    since: Tick,
+    paid_up_on: Tick,
+    owed: Money,
+}
+
+/// The accounts by party; empty unless there are dues.
+#[derive(Default)]
+pub(in crate::world) struct DuesAccounts {
+    accounts: Vec<Account>,
+}
+
+reusable!(DuesAccounts: accounts);
+
+impl DuesAccounts {
+    /// Returns the number of accounts: one for each party, or none.
+    pub fn n_accounts(&self) -> usize {
+        self.accounts.len()
+    }
+}
+
+impl Finance {
+    /// Before the first tick, nobody has paid or owes anything.
+    pub(super) fn init_dues(&mut self, run: &Run, members: &Members) {
+        if run.features.dues {
+            self.dues.accounts.resize(members.table.group().len(), Account::default());
+        }
+    }
+
+    /// Returns the day of the first payment that a member still owes; `None` if it owes none.
+    pub fn in_arrears_since(&self, party: PartyId) -> Option<Tick> {
+        Some(self.dues.accounts.get(party.idx())?.arrears?.since)
+    }
+
+    /// Returns the dues that the members of a group have paid so far, those who have left included.
+    pub fn dues_paid_by(&self, run: &Run, group: GroupId) -> Money {
+        let accounts = self.dues.accounts.get(run.day_zero.groups[group.idx()].parties());
+        accounts.into_iter().flatten().map(|account| account.paid).sum()
+    }
+
+    /// Returns what a member pays today, arrears included.
+    pub fn collect_from(&mut self, run: &Run, events: &mut Vec<Event>, members: &Members, party: PartyId) -> Money {
+        let paid = self.collect_arrears(run, events, party) + self.collect_payment(run, events, members, party);
+        self.dues.accounts[party.idx()].paid += paid;
+        paid
+    }
+
+    /// Returns whether a member's arrears end its membership today.
+    pub fn is_membership_lapsing(&self, run: &Run, members: &Members, party: PartyId) -> bool {
+        let Some(since) = self.in_arrears_since(party) else { return false };
+        let grace = run.in_force.groups[members.table.group()[party.idx()].idx()].dues.and_then(|dues| dues.lapses_after);
+        grace.is_some_and(|grace| since + grace.ticks(run.day_zero.clock) <= run.now)
+    }
+
+    /// Returns the dues of today's members that fall due from `from` on and before `end`, in major units. Waived dues count as if
+    /// the waiver were to end.
+    pub fn dues_between(&self, run: &Run, members: &Members, from: Tick, end: Tick) -> f64 {
+        if !run.features.dues {
+            return 0.0;
+        }
+        let of_group = |group: GroupId| {
+            let in_force = run.in_force.groups[group.idx()].dues.filter(|dues| dues.amount > Money(0));
+            let Dues { amount, every, .. } = in_force.or_else(|| run.day_zero.planned_dues(group))?;
+            let every = every.ticks(run.day_zero.clock).0.max(1);
+            let n_payments = |party: PartyId| end.since(self.dues.accounts[party.idx()].next_due.max(from)).0.div_ceil(every);
+            Some(amount.major() * members.members_of(run, group).map(|party| f64::from(n_payments(party))).sum::<f64>())
+        };
+        (0..run.day_zero.groups.len()).map(GroupId::at).filter_map(of_group).sum()
+    }
+
+    fn collect_arrears(&mut self, run: &Run, events: &mut Vec<Event>, party: PartyId) -> Money {
+        let now = run.now;
+        let settled = self.dues.accounts[party.idx()].arrears.take_if(|arrears| arrears.paid_up_on <= now);
+        let Some(Arrears { owed, .. }) = settled else { return Money(0) };
+        events.push(Event::ArrearsPaid(party, owed));
+        owed
+    }
+
+    fn collect_payment(&mut self, run: &Run, events: &mut Vec<Event>, members: &Members, party: PartyId) -> Money {
+        let Account { next_due, arrears, .. } = self.dues.accounts[party.idx()];
+        let group = &run.in_force.groups[members.table.group()[party.idx()].idx()];
+        let Some(dues) = group.dues.filter(|_| next_due <= run.now) else { return Money(0) };
+        self.dues.accounts[party.idx()].next_due = run.now + dues.every.ticks(run.day_zero.clock);
+        if dues.amount == Money(0) {
+            return Money(0);
+        }
+        let Some(arrears) = arrears.or_else(|| draw_arrears(run, members, party, dues)) else {
+            events.push(Event::DuesPaid(party, dues.amount));
+            return dues.amount;
+        };
+        let owed = arrears.owed + dues.amount;
+        self.dues.accounts[party.idx()].arrears = Some(Arrears { owed, ..arrears });
+        events.push(Event::DuesMissed(party, owed));
+        Money(0)
+    }
+}
+
+/// Returns one payment of dues by each of today's members, in major units.
+pub(super) fn next_dues(run: &Run, members: &Members) -> f64 {
+    let groups = run.in_force.groups.iter().enumerate();
+    groups
+        .filter_map(|(at, group)| Some(group.dues?.amount.major() * members.members_of(run, GroupId::at(at)).count() as f64))
+        .sum()
+}
+
+/// Returns the arrears that begin today, if a member has stopped paying. Insiders do not risk their votes.
+fn draw_arrears(run: &Run, members: &Members, party: PartyId, dues: Dues) -> Option<Arrears> {
+    let rate = dues.arrears.filter(|_| !members.table.bought()[party.idx()])?;
+    let today = Key::NONE.nth(run.now.0.into());
+    let keeps_paying = math::exp(-rate.per_day() * dues.every.in_days());
+    if members.uniform_draw(run, party, Purpose::Arrears, today.nth(0)) < keeps_paying {
+        return None;
+    }
+    let days = -math::ln(members.uniform_draw(run, party, Purpose::Arrears, today.nth(1))) * dues.paid_up_after.in_days();
+    let wait = (days / run.days_per_tick).ceil().clamp(1.0, f64::from(run.day_zero.horizon.0));
+    Some(Arrears { since: run.now, paid_up_on: run.now + Ticks(wait as u32), owed: Money(0) })
+}

@@ -1,0 +1,125 @@
+//! The funders' tranches, and what each may claim on leaving.
+
+use crate::event::Event;
+use crate::scenario::{Group, Tranches};
+use crate::world::{Attitudes, Finance, Funder, Members, Run};
+use folkmoot_base::rules::exit::{self, Takes};
+use folkmoot_base::units::{Money, PartyId, Ratio, Tick};
+
+impl Finance {
+    /// Pays in the tranches that are due. Funders below their renewal threshold keep theirs, and so does whoever is on its way out.
+    pub fn pay_in_due_tranches(&mut self, run: &Run, events: &mut Vec<Event>, members: &Members, attitudes: &Attitudes) {
+        if members.roster.has_late_funders() || run.in_force.groups.iter().any(|group| due_tranche(run, group, Tick(0)).is_some())
+        {
+            (0..self.treasury.funders().len())
+                .for_each(|funder| self.pay_in_due_tranche(run, events, members, attitudes, funder));
+        }
+    }
+
+    /// The funder in this row pays in its tranche, if one is due.
+    pub fn pay_in_due_tranche(
+        &mut self,
+        run: &Run,
+        events: &mut Vec<Event>,
+        members: &Members,
+        attitudes: &Attitudes,
+        at: usize,
+    ) {
+        let funder = self.treasury.funders()[at];
+        let (p, joined) = (funder.party.idx(), members.joined_at(funder.party));
+        let group = &run.in_force.groups[members.table.group()[p].idx()];
+        let Some((number, count)) = due_tranche(run, group, joined).filter(|_| members.table.active()[p]) else { return };
+        if number > 0
+            && (members.table.on_notice()[p]
+                || attitudes.satisfaction_terms(run, members, self, funder.party).level() < group.renewal)
+        {
+            events.push(Event::Skipped(funder.party));
+            return;
+        }
+        let share = Money(funder.pledged.0 / u64::from(count));
+        let dust = Money(funder.pledged.0 % u64::from(count));
+        self.treasury.pay_in(at, if number == 0 { share + dust } else { share });
+    }
+
+    /// The funder's row of a party.
+    pub fn funder_index(&self, party: PartyId) -> Option<usize> {
+        self.treasury.funders().binary_search_by_key(&party, |funder| funder.party).ok()
+    }
+
+    /// What a party has paid in so far.
+    pub fn paid_in_by(&self, party: PartyId) -> Money {
+        self.funder_index(party).map_or(Money(0), |funder| self.treasury.funders()[funder].paid_in)
+    }
+
+    /// What a funder may claim, before any shortage.
+    pub fn exit_claim(&self, run: &Run, members: &Members, funder: usize) -> Money {
+        let right = members.exit_terms(run, self.treasury.funders()[funder].party);
+        let whole = match right.takes {
+            Takes::OwnUncommitted => self.treasury.own_uncommitted(funder),
+            Takes::ProRata => self.treasury.pro_rata(funder),
+            Takes::Deposit => self.treasury.funders()[funder].paid_in,
+            Takes::Nothing => Money(0),
+        };
+        right.after_penalty(whole)
+    }
+
+    /// Money leaves the pool for a party that goes.
+    pub fn pay_leaver(&mut self, party: PartyId, paid: Money) {
+        if let Some(funder) = self.funder_index(party) {
+            self.treasury.pay_out(funder, paid);
+        }
+    }
+
+    /// What a funder is still to pay within the planning horizon, and may keep.
+    pub fn promised_funding(&self, run: &Run, members: &Members, funder: usize) -> Money {
+        let scenario = run.in_force;
+        let Funder { party, pledged, .. } = self.treasury.funders()[funder];
+        let Some(Tranches { count, every }) = scenario.groups[members.table.group()[party.idx()].idx()].tranches else {
+            return Money(0);
+        };
+        if !members.table.active()[party.idx()] {
+            return Money(0);
+        }
+        let ticks = scenario.organisation.leverage.horizon.in_days() / scenario.clock.days_per_tick();
+        let every = every.ticks(scenario.clock);
+        // This morning's has been paid.
+        let age = run.now.since(members.joined_at(party)).0;
+        let (past, by_then) = (age / every.0.max(1), (f64::from(age) + ticks) / f64::from(every.0.max(1)));
+        let due = (by_then as u32).min(count - 1).saturating_sub(past);
+        Money(pledged.0 / u64::from(count) * u64::from(due))
+    }
+
+    /// What a funder would be paid if it left today: nothing while nobody may.
+    pub fn payout_if_leaving(&self, run: &Run, members: &Members, funder: usize) -> Money {
+        let right = &run.in_force.organisation.exit;
+        let is_there = members.table.active()[self.treasury.funders()[funder].party.idx()];
+        if !is_there || run.now.0 < right.lock_up.0 {
+            return Money(0);
+        }
+        let mut claims = [self.exit_claim(run, members, funder)];
+        exit::settle(right.paid, self.treasury.free(), &mut claims);
+        claims[0]
+    }
+
+    /// What everybody may claim who gave notice before a party; of one that gave none, all who did.
+    pub fn claims_ahead_of(&self, run: &Run, members: &Members, party: Option<PartyId>) -> Money {
+        let before = members.exits.notices().iter().take_while(|notice| Some(notice.party) != party);
+        before.filter_map(|notice| self.funder_index(notice.party)).map(|f| self.exit_claim(run, members, f)).sum()
+    }
+
+    /// What a funder loses of its payment because others claim before it, 0 to 1. Whoever has given notice keeps its place: those behind it
+    /// take nothing from it.
+    pub fn loss_from_waiting(&self, run: &Run, members: &Members, party: PartyId, ahead: Money) -> f64 {
+        let right = &run.in_force.organisation.exit;
+        let Some(own) = self.funder_index(party) else { return 0.0 };
+        exit::loss_from_waiting(right.paid, self.treasury.free(), ahead, self.exit_claim(run, members, own))
+            .map_or(0.0, Ratio::value)
+    }
+}
+
+/// Returns the number of the tranche that is due this morning from a member who joined then, and how many there are.
+fn due_tranche(run: &Run, group: &Group, joined: Tick) -> Option<(u32, u32)> {
+    let (count, every) = group.tranches.map_or((1, 1), |tranches| (tranches.count, tranches.every.ticks(run.day_zero.clock).0));
+    let age = run.now.since(joined).0;
+    (age.is_multiple_of(every) && age / every < count).then_some((age / every, count))
+}

@@ -1,0 +1,65 @@
+//! The schedules of the proposals that are paid in instalments.
+
+use crate::reuse::reusable;
+use crate::scenario::Instalments;
+use folkmoot_base::units::{ProposalId, Tick, Ticks};
+
+/// A funded proposal with instalments left to pay.
+#[derive(Clone, Copy)]
+pub(in crate::world) struct Schedule {
+    pub proposal: ProposalId,
+    pub terms: Instalments,
+    pub n_paid: u32,
+    pub next_due: Tick,
+    /// Whether the check before the next part has been made.
+    is_checked: bool,
+}
+
+/// The proposals with instalments left to pay.
+#[derive(Default)]
+pub(in crate::world) struct DueInstalments {
+    schedules: Vec<Schedule>,
+}
+
+reusable!(DueInstalments: schedules);
+
+impl DueInstalments {
+    pub fn has_pending(&self) -> bool {
+        !self.schedules.is_empty()
+    }
+
+    /// Returns the proposals with instalments left to pay.
+    pub fn schedules(&self) -> &[Schedule] {
+        &self.schedules
+    }
+
+    /// The first instalment of a proposal has been paid.
+    pub fn add(&mut self, proposal: ProposalId, terms: Instalments, next_due: Tick) {
+        self.schedules.push(Schedule { proposal, terms, n_paid: 1, next_due, is_checked: false });
+    }
+
+    /// Returns a schedule if the check before its next instalment is made today.
+    pub fn take_due_check(&mut self, at: usize, now: Tick) -> Option<Schedule> {
+        let schedule = &mut self.schedules[at];
+        let is_due = schedule.next_due <= now && !schedule.is_checked && schedule.terms.checked.num > 0;
+        schedule.is_checked |= is_due;
+        is_due.then_some(*schedule)
+    }
+
+    /// An instalment has been paid, and the next is due after this interval.
+    pub fn note_paid(&mut self, at: usize, interval: Ticks) {
+        let schedule = &mut self.schedules[at];
+        *schedule =
+            Schedule { n_paid: schedule.n_paid + 1, next_due: schedule.next_due + interval, is_checked: false, ..*schedule };
+    }
+
+    /// Forgets the proposals that are paid in full.
+    pub fn drop_paid(&mut self) {
+        self.schedules.retain(|schedule| schedule.n_paid < schedule.terms.count);
+    }
+
+    /// Forgets a schedule, and returns it.
+    pub fn cancel(&mut self, at: usize) -> Schedule {
+        self.schedules.remove(at)
+    }
+}

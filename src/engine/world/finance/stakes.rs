@@ -1,0 +1,216 @@
+//! Money that members stake on proposals: held from their purse until it is known who was right.
+//!
+//! ```text
+//!   purse --claim, answer, objection--> held --right--> purse (of whoever the rule says)
+//!                                           \--wrong, fees--> lost
+//! ```
+
+use super::juries::OpenCases;
+use crate::event::Event;
+use crate::reuse::emptied;
+use crate::world::attention::readers::StageAction;
+use crate::world::decisions::proposal_state::ProposalState;
+use crate::world::decisions::stage_state::StageState;
+use crate::world::{Bodies, Decisions, Finance, Members, Run, Slot};
+use folkmoot_base::rules::dispute::bonds::Answer;
+use folkmoot_base::rules::{Dispute, Mechanism};
+use folkmoot_base::units::{Money, PartyId, ProposalId, StageId};
+
+/// What money is staked on.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::world) enum StakeTarget {
+    /// A claim, or an answer for it.
+    Claim,
+    /// An answer against it.
+    Answer,
+    /// An objection.
+    Objection,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct Stake {
+    proposal: ProposalId,
+    stage: StageId,
+    party: PartyId,
+    amount: Money,
+    target: StakeTarget,
+}
+
+/// Everything that is staked, in the order in which it was.
+#[derive(Clone, Debug, Default)]
+pub(in crate::world) struct Stakes {
+    held: Vec<Stake>,
+    /// The answers that are settled. Kept for its buffer.
+    settled_answers: Vec<Answer>,
+    /// Rounds of juries.
+    pub(super) jury_cases: OpenCases,
+    /// Money that all purses had at the start.
+    initial_balance_total: Money,
+    forfeited: Money,
+}
+
+impl Stakes {
+    /// A member moves to another row with what it has staked.
+    pub(in crate::world) fn transfer(&mut self, from: PartyId, to: PartyId) {
+        let stakers = self.held.iter_mut().map(|stake| &mut stake.party).chain(self.jury_cases.jurors_mut());
+        stakers.filter(|party| **party == from).for_each(|party| *party = to);
+    }
+
+    /// Nothing is staked yet.
+    pub(in crate::world) fn restart(&mut self, purses: &[Money]) {
+        *self = Stakes {
+            initial_balance_total: purses.iter().copied().sum(),
+            ..emptied!(self as Stakes: held, settled_answers, jury_cases)
+        };
+    }
+
+    /// Notes money that nobody gets back.
+    pub(in crate::world) fn record_forfeit(&mut self, amount: Money) {
+        self.forfeited += amount;
+    }
+
+    /// Who has staked money against a proposal.
+    pub(in crate::world) fn stakers_against(&self, proposal: ProposalId) -> impl Iterator<Item = PartyId> + '_ {
+        self.held
+            .iter()
+            .filter(move |stake| stake.proposal == proposal && stake.target == StakeTarget::Answer)
+            .map(|stake| stake.party)
+    }
+
+    /// Whether every unit is in a purse, held, or lost.
+    pub(in crate::world) fn is_money_conserved(&self, purses: &[Money]) -> bool {
+        if self.initial_balance_total == Money(0) {
+            return true;
+        }
+        let held: Money = self.held.iter().map(|stake| stake.amount).sum();
+        purses.iter().copied().sum::<Money>() + held + self.jury_cases.held() + self.forfeited == self.initial_balance_total
+    }
+}
+
+impl Finance {
+    /// Stakes money; `false`, and nothing done, if the purse does not hold it.
+    pub fn try_place_stake(
+        &mut self,
+        decisions: &Decisions,
+        (events, members): (&mut Vec<Event>, &mut Members),
+        (party, slot): (PartyId, Slot),
+        amount: Money,
+        target: StakeTarget,
+    ) -> bool {
+        let ProposalState { proposal, stage_state: StageState { stage, .. }, .. } = decisions.states[slot.idx()];
+        let pays = members.table.balance_of(party) >= amount;
+        if pays {
+            members.table.debit_balance(party, amount);
+            self.stakes.held.push(Stake { proposal, stage, party, amount, target });
+            events.push(Event::Staked(party, proposal, amount));
+        }
+        pays
+    }
+
+    /// One of those who are not of the opinion that stands answers, if anybody of them can pay: whoever has most, ties to the
+    /// first. Returns whether somebody does.
+    pub fn post_counter_answer(
+        &mut self,
+        events: &mut Vec<Event>,
+        members: &mut Members,
+        (bodies, decisions): (&Bodies, &Decisions),
+        rule: &Dispute,
+        slot: Slot,
+    ) -> bool {
+        let state = &decisions.states[slot.idx()];
+        let claim = state.stage_state.claim;
+        let of_proposal = |stake: &&Stake| stake.proposal == state.proposal && stake.stage == state.stage_state.stage;
+        let last = self.stakes.held.iter().rev().find(of_proposal).map(|stake| stake.amount);
+        let Some(bond) = last.and_then(|last| rule.next_bond(last, claim.answers)) else { return false };
+        let wanted = if claim.is_answered() { StageAction::Yes } else { StageAction::No };
+        let proposer = decisions.proposals.proposer()[state.proposal.idx()];
+        let would = |party: &PartyId| {
+            let says = state.readers.act[party.idx()] == wanted || wanted == StageAction::Yes && *party == proposer;
+            says && members.table.active()[party.idx()] && members.table.balance_of(*party) >= bond
+        };
+        let voters = bodies.seats.row(state.stage_state.row).body.into_iter().flat_map(|body| bodies.seats.members(body));
+        let willing = voters.chain([proposer]).filter(would);
+        let key = |party: &PartyId| (members.table.balance_of(*party), std::cmp::Reverse(*party));
+        let Some(party) = willing.max_by_key(key) else { return false };
+        let on = if claim.is_answered() { StakeTarget::Claim } else { StakeTarget::Answer };
+        self.try_place_stake(decisions, (events, members), (party, slot), bond, on);
+        true
+    }
+
+    /// Pays out what is staked on claims about a proposal; what the rule does not pay is lost.
+    ///
+    /// * `stage`: of this stage only; `None` for all.
+    pub fn settle_stakes(
+        &mut self,
+        (run, decisions): (&Run, &Decisions),
+        (events, members): (&mut Vec<Event>, &mut Members),
+        proposal: ProposalId,
+        stage: Option<StageId>,
+        is_right: bool,
+    ) {
+        let asked = |stake: &Stake| stake.proposal == proposal && stage.is_none_or(|stage| stake.stage == stage);
+        while let Some(stage) = self.stakes.held.iter().find(|stake| asked(stake)).map(|stake| stake.stage) {
+            let route = decisions.route_of(run, proposal);
+            let stakes = &mut self.stakes;
+            let parties = &mut members.table;
+            let Stakes { held, settled_answers, forfeited, .. } = stakes;
+            settled_answers.clear();
+            held.retain(|stake| {
+                let here = stake.proposal == proposal && stake.stage == stage;
+                if here {
+                    let answer = u32::from(stake.target == StakeTarget::Claim);
+                    settled_answers.push(Answer { who: stake.party.0, answer, bond: stake.amount.0.into() });
+                }
+                !here
+            });
+            let money = |units: u128| Money(u64::try_from(units).expect("no more than was staked"));
+            let staked: Money = settled_answers.iter().map(|entry| money(entry.bond)).sum();
+            let mut paid = Money(0);
+            if let Mechanism::Dispute(rule) = &route[stage.idx()].mechanism {
+                rule.settle(settled_answers, is_right, |who, amount| {
+                    let amount = money(amount);
+                    parties.credit_balance(PartyId(who), amount);
+                    paid += amount;
+                    events.push(Event::PaidBack(PartyId(who), proposal, amount));
+                });
+            }
+            *forfeited += staked - paid;
+        }
+    }
+
+    /// Returns all that is staked on a proposal.
+    pub fn refund_stakes(&mut self, events: &mut Vec<Event>, members: &mut Members, proposal: ProposalId) {
+        for stake in self.stakes.held.extract_if(.., |stake| stake.proposal == proposal) {
+            members.table.credit_balance(stake.party, stake.amount);
+            events.push(Event::PaidBack(stake.party, proposal, stake.amount));
+        }
+    }
+
+    /// It is known who was right about an objection, or that nobody will say: its bond is paid back, or lost.
+    ///
+    /// * `whose`: the party that objected; `None` for all objections of the stage.
+    pub fn release_bonds(
+        &mut self,
+        decisions: &Decisions,
+        (events, members): (&mut Vec<Event>, &mut Members),
+        slot: Slot,
+        whose: Option<PartyId>,
+        is_right: bool,
+    ) {
+        let ProposalState { proposal, stage_state: StageState { stage, .. }, .. } = decisions.states[slot.idx()];
+        let stakes = &mut self.stakes;
+        let parties = &mut members.table;
+        let Stakes { held, forfeited, .. } = stakes;
+        held.retain(|stake| {
+            let objects = stake.target == StakeTarget::Objection && stake.proposal == proposal && stake.stage == stage;
+            let ends = objects && whose.is_none_or(|party| party == stake.party);
+            if ends && is_right {
+                parties.credit_balance(stake.party, stake.amount);
+                events.push(Event::PaidBack(stake.party, proposal, stake.amount));
+            } else if ends {
+                *forfeited += stake.amount;
+            }
+            !ends
+        });
+    }
+}

@@ -1,0 +1,118 @@
+//! The treasury's wallets, its audit fees, and money that comes from no funder's pledge.
+
+use crate::world::Treasury;
+use folkmoot_base::units::{BodyId, CellId, Money, Ratio};
+
+impl Treasury {
+    /// Returns the money in a body's wallet.
+    pub fn wallet_of(&self, body: BodyId) -> Money {
+        self.wallets.get(body.idx()).copied().unwrap_or_default()
+    }
+
+    /// Returns the money in all wallets.
+    pub(in crate::world) fn in_wallets(&self) -> Money {
+        self.wallets.iter().copied().sum()
+    }
+
+    /// Moves free money, which must be there, into a wallet.
+    ///
+    /// * `cell`: the cell that the body is, for earmarks.
+    pub(in crate::world) fn fill_wallet(&mut self, body: BodyId, cell: Option<CellId>, amount: Money) {
+        self.wallets.resize(self.wallets.len().max(body.idx() + 1), Money(0));
+        self.charge_funders(amount, cell);
+        self.wallets[body.idx()] += amount;
+    }
+
+    /// Commits money from a wallet, which must hold it.
+    pub(in crate::world) fn commit_from_wallet(&mut self, body: BodyId, cost: Money) {
+        if cost > Money(0) {
+            self.revision += 1;
+            self.wallets[body.idx()] -= cost;
+            self.committed += cost;
+        }
+    }
+
+    /// Regular income or dues arrive.
+    pub(in crate::world) fn receive_income(&mut self, amount: Money) {
+        self.paid_in += amount;
+        self.credit_remaining_funders(amount);
+    }
+
+    /// Returns the stolen money that has come back. [`Treasury::diverted`] still counts it.
+    pub fn recovered(&self) -> Money {
+        self.recovered
+    }
+
+    /// Returns the money paid for audits.
+    pub fn audit_fees(&self) -> Money {
+        self.audit_fees
+    }
+
+    /// Returns the money that shocks have destroyed.
+    pub fn lost(&self) -> Money {
+        self.lost
+    }
+
+    /// A share of the free money is lost. Returns how much that is.
+    pub(in crate::world) fn lose(&mut self, share: Ratio) -> Money {
+        let amount = Money(share.floor_of(self.uncommitted.0));
+        self.charge_funders(amount, None);
+        self.lost += amount;
+        amount
+    }
+
+    /// Money will come in later, so money limits what is done from the start.
+    pub(in crate::world) fn expect_money(&mut self) {
+        self.has_other_money = true;
+    }
+
+    /// A cell closes: what is in its budget and its wallet is free again.
+    pub(in crate::world) fn close_accounts(&mut self, cell: CellId, body: BodyId) {
+        let wallet = self.wallets.get_mut(body.idx()).map(std::mem::take).unwrap_or_default();
+        let budget = std::mem::take(&mut self.budgets[cell.idx()]);
+        self.credit_remaining_funders(budget + wallet);
+    }
+
+    /// Stolen money comes back.
+    pub(in crate::world) fn recover(&mut self, amount: Money) {
+        if self.is_limited() {
+            self.recovered += amount;
+            self.credit_remaining_funders(amount);
+        }
+    }
+
+    /// Committed money is free again.
+    pub(in crate::world) fn release_commitment(&mut self, amount: Money) {
+        if self.is_limited() {
+            self.committed -= amount;
+            self.credit_remaining_funders(amount);
+        }
+    }
+
+    /// Pays for an audit from the free money; `false` if there is not enough.
+    pub(in crate::world) fn try_pay_for_audit(&mut self, fee: Money) -> bool {
+        let is_covered = !self.is_limited() || fee <= self.uncommitted;
+        if is_covered && self.is_limited() {
+            self.charge_funders(fee, None);
+            self.audit_fees += fee;
+        }
+        is_covered
+    }
+
+    /// Adds to the free pool, for the funders who have not left, in proportion to what they have paid in.
+    fn credit_remaining_funders(&mut self, amount: Money) {
+        let mut shares: u64 = self.funders.iter().filter(|funder| !funder.has_left).map(|funder| funder.paid_in.0).sum();
+        let mut left = amount;
+        for at in 0..self.funders.len() {
+            let funder = self.funders[at];
+            if !funder.has_left && funder.paid_in > Money(0) {
+                let part = Money(Ratio { num: funder.paid_in.0, den: shares }.floor_of(left.0));
+                self.credit_funder(at, part);
+                (left, shares) = (left - part, shares - funder.paid_in.0);
+            }
+        }
+        self.revision += 1;
+        self.unowned += left;
+        self.uncommitted += left;
+    }
+}

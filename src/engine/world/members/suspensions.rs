@@ -1,0 +1,41 @@
+//! The suspension in a case: the motion for it, the wait under `at_most`, its term, and the motion to reinstate.
+
+use crate::world::{Members, Run};
+use folkmoot_base::units::{ProposalId, Tick, Ticks};
+use folkmoot_base::written::Rate;
+
+/// Where the suspension of the accused stands.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(in crate::world) enum Suspension {
+    /// There is none, or it is over.
+    None,
+    /// This motion is open.
+    Proposed(ProposalId),
+    /// It begins on the first morning on which `at_most` allows it.
+    Due,
+    /// It ends on this morning, or sooner if the open motion to reinstate passes.
+    Until(Tick, Option<ProposalId>),
+}
+
+impl Suspension {
+    pub fn is_in_force(self) -> bool {
+        matches!(self, Suspension::Until(..))
+    }
+
+    /// Returns the motion that it waits for.
+    pub fn motion(self) -> Option<ProposalId> {
+        match self {
+            Suspension::Proposed(motion) => Some(motion),
+            Suspension::Until(_, appeal) => appeal,
+            Suspension::None | Suspension::Due => None,
+        }
+    }
+}
+
+impl Members {
+    pub fn has_room_for_suspension(&self, run: &Run, most: Rate) -> bool {
+        let period = most.within.ticks(run.in_force.clock).max(Ticks(1));
+        let recent = self.cases.suspension_starts.iter().rev().take_while(|start| run.now.since(**start) < period);
+        (recent.count() as f64) < most.count
+    }
+}

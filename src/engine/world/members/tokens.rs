@@ -1,0 +1,78 @@
+//! The members' tokens and voting weight, and the trade of tokens between the insiders and all others.
+
+use crate::world::{MemberTable, Members, Run};
+use folkmoot_base::rules::Weighting;
+use folkmoot_base::rules::weight::{Basis, Totals};
+use folkmoot_base::units::{KindId, PartyId, Ratio, Weight};
+
+impl MemberTable {
+    /// Returns the tokens of the insiders who are there, or of all others who are.
+    pub(in crate::world) fn tokens_held(&self, insiders: bool) -> Weight {
+        self.on_side(insiders).map(|p| self.tokens[p]).sum()
+    }
+
+    /// Moves tokens to the insiders, or from them, and says how many. Each gives in proportion to what it holds; insiders receive alike,
+    /// others in proportion too.
+    pub(in crate::world) fn trade_tokens(&mut self, most: Weight, to_insiders: bool) -> Weight {
+        let [given, had] = [!to_insiders, to_insiders].map(|side| self.tokens_held(side).0);
+        let (moved, n_takers) = (most.0.min(given), self.on_side(to_insiders).count() as u64);
+        if moved == 0 || n_takers == 0 {
+            return Weight(0);
+        }
+        let MemberTable { tokens, bought, active, .. } = self;
+        let (bought, active) = (&*bought, &*active);
+        let side = |insiders: bool| (0..active.len()).filter(move |p| active[*p] && bought[*p] == insiders);
+        let (mut to_take, mut to_give) = (moved, moved);
+        for p in side(!to_insiders) {
+            let part = Ratio { num: moved, den: given }.floor_of(tokens[p].0);
+            tokens[p].0 -= part;
+            to_take -= part;
+        }
+        for p in side(to_insiders) {
+            let part =
+                if to_insiders || had == 0 { moved / n_takers } else { Ratio { num: moved, den: had }.floor_of(tokens[p].0) };
+            tokens[p].0 += part;
+            to_give -= part;
+        }
+        // What rounding has left comes from the first who have any, and goes to the first.
+        for p in side(!to_insiders) {
+            let part = u64::from(to_take > 0 && tokens[p].0 > 0);
+            tokens[p].0 -= part;
+            to_take -= part;
+        }
+        side(to_insiders).take(to_give as usize).for_each(|p| tokens[p].0 += 1);
+        Weight(moved)
+    }
+
+    /// A former insider gives its part of the `extra` tokens to the first who stays; `false` if nobody does.
+    pub(in crate::world) fn hand_on_tokens(&mut self, party: PartyId, extra: Weight) -> bool {
+        let Some(heir) = self.on_side(true).next() else { return false };
+        let part = Weight(extra.0 / (self.on_side(true).count() as u64 + 1)).min(self.tokens[party.idx()]);
+        self.tokens[party.idx()] -= part;
+        self.tokens[heir] += part;
+        true
+    }
+}
+
+impl Members {
+    /// Whether enough tokens stand behind a request: the insiders put theirs together, and for honest work any one holder stands in.
+    pub fn has_token_backing(&self, run: &Run, kind: KindId, is_adversary: bool) -> bool {
+        run.in_force.kinds[kind.idx()].admission.holding.is_none_or(|least| {
+            let mut held = self.table.on_side(is_adversary).map(|p| self.table.tokens[p].0);
+            if is_adversary { held.sum::<u64>() >= least.0 } else { held.any(|tokens| tokens >= least.0) }
+        })
+    }
+
+    pub fn weigh_electors(
+        &self,
+        run: &Run,
+        basis: Option<Basis>,
+        electors: impl Iterator<Item = PartyId>,
+    ) -> impl Fn(PartyId) -> u64 {
+        let holdings = move |party: PartyId| self.table.holdings(party.idx(), run.in_force.per_hundredth);
+        let mut totals = Totals::default();
+        electors.filter(|_| basis.is_some()).for_each(|party| totals.add(&holdings(party)));
+        let weighting = basis.map(Weighting::by);
+        move |party| weighting.map_or(1, |weighting| weighting.uncapped(&holdings(party), &totals).0)
+    }
+}

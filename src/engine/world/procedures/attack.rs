@@ -1,0 +1,139 @@
+//! The adversary's turn: its moves, and the proposals that it submits.
+
+use crate::attack::{Escort, Request, Scheme};
+use crate::scenario::{Adversary, Approvers};
+use crate::world::attack::{apply_moves, poorly_attended_body};
+use crate::world::{Subject, World};
+use folkmoot_base::units::{ChangeId, Money, PartyId, ProposalId, SourceId};
+
+impl World<'_> {
+    /// Looks at what happened today. The first day on which a condition is true is an event.
+    pub(crate) fn detect_capture(&mut self) {
+        self.attack.detect_capture(&self.run, &mut self.events, &self.members, &self.decisions, &self.finance)
+    }
+
+    /// The adversary's turn: its moves, in the order of its plan.
+    pub(crate) fn run_adversary_turn(&mut self) {
+        let Some(adversary) = &self.run.in_force.organisation.adversary else { return };
+        self.attack.begin_turn();
+        if let Some(tokens) = self.attack.take_due_loan(&self.run) {
+            self.transfer_tokens(tokens, false);
+        }
+        self.review_officers(adversary);
+        let lookout = self.attack.adversary_view(&self.run, &self.finance, adversary);
+        let mut does = |scheme| match scheme {
+            Scheme::Steal(request) => _ = self.submit_theft_request(adversary, request),
+            Scheme::Distract(cost) => _ = self.submit_decoy_proposal(adversary, cost),
+            Scheme::Obstruct => self.attack.obstruct(false),
+            Scheme::Accuse => self.attack.obstruct(true),
+            Scheme::Amend(change) => self.propose_amendment(change),
+            Scheme::Join(group, count) => self.plant_insiders(group, count),
+            Scheme::Recruit(body, seats, pick) => self.recruit_insiders((body, seats, pick)),
+            Scheme::Buy { tokens, price } => self.buy_tokens(tokens, price),
+            Scheme::Sell(tokens) => self.sell_tokens(tokens),
+        };
+        adversary.plan.iter().for_each(|step| step.turn(&lookout, &mut does));
+    }
+
+    /// An insider brings the motion for the adversary's change, unless that has been done or none can.
+    fn propose_amendment(&mut self, change: ChangeId) {
+        let Some(id) =
+            self.run.day_zero.changes[change.idx()].proposed.filter(|_| self.evolution.is_change_waiting(&self.run, change))
+        else {
+            return;
+        };
+        let Some(proposer) = self.choose_insider_proposer(id, true, Money(0)) else { return };
+        if self.members.has_token_backing(&self.run, self.run.in_force.sources[id.idx()].kind, true)
+            && self.attack.try_pay_cost(&self.run, self.attack.price_of_request(&self.run))
+        {
+            self.move_change(Subject::Change(change), proposer);
+        }
+    }
+
+    /// Makes a dishonest request as all moves shape it, with all that goes with it; `None` if it is not made.
+    fn submit_theft_request(&mut self, adversary: &Adversary, request: Request) -> Option<ProposalId> {
+        let (lookout, source) =
+            (self.attack.adversary_view(&self.run, &self.finance, adversary), &self.run.in_force.sources[adversary.source.idx()]);
+        let request =
+            apply_moves(adversary, &lookout, request).filter(|_| self.run.in_force.kinds[source.kind.idx()].moves_money)?;
+        let front = self.choose_insider_proposer(adversary.source, request.takes_turns, request.cost)?;
+        let request =
+            request.cut_to(self.finance.largest_allowed_cost(&self.run, &self.decisions, source, front, request.cost))?;
+        if let Some(away) = request.needs_away {
+            poorly_attended_body(&self.run, &self.members, &self.bodies, adversary, request.cost, away)?;
+        }
+        let escorts = || adversary.plan.iter().filter_map(|step| step.escort());
+        for escort in escorts() {
+            if let Escort::Loan(tokens, lasts) = escort {
+                self.borrow_tokens(tokens, lasts);
+            }
+        }
+        let proposal = self.submit_as_adversary(adversary.source, front, request.cost, request.diverted)?;
+        // A limit may have rejected it already.
+        let is_open = self.decisions.proposals.outcome()[proposal.idx()].is_none();
+        for escort in escorts().filter(|_| is_open) {
+            if let Escort::Bribe { to, each, on_success } = escort {
+                self.offer_bribes(proposal, to, each, on_success);
+            }
+        }
+        self.process_confessions(proposal);
+        Some(proposal)
+    }
+
+    fn submit_decoy_proposal(&mut self, adversary: &Adversary, cost: Money) -> Option<ProposalId> {
+        let cost = cost.min(
+            self.run
+                .in_force
+                .limits_on(&self.run.in_force.sources[adversary.source.idx()], Approvers::default())
+                .filter_map(|(_, limit)| limit.request)
+                .min()
+                .unwrap_or(cost),
+        );
+        self.submit_as_adversary(
+            adversary.source,
+            self.choose_insider_proposer(adversary.source, false, Money(0))?,
+            cost,
+            Money(0),
+        )
+    }
+
+    /// The insider who asks: of those in the body that it asks through who may do so today, the first, or the least suspected.
+    /// An exposed insider whose proposals are rejected comes last, and in the end gives up. Under a limit for each member, those
+    /// come first who have the most room for this cost.
+    fn choose_insider_proposer(&self, source: SourceId, takes_turns: bool, cost: Money) -> Option<PartyId> {
+        let source = &self.run.in_force.sources[source.idx()];
+        let is_open = self.attitudes.accepts_submissions(&self.members)
+            && source.cell().is_none_or(|cell| self.work.cells[cell.idx()].is_open)
+            && self.run.in_force.kinds[source.kind.idx()].admission.is_open_to(source.body);
+        if !is_open || self.attack.remaining_attack_budget(&self.run) < self.attack.price_of_request(&self.run) {
+            return None;
+        }
+        let is_insider = |party: &PartyId| self.members.table.bought()[party.idx()] && self.members.table.active()[party.idx()];
+        let may_ask = |party: &PartyId| {
+            self.decisions.can_admit(&self.run, source.kind, *party) && !self.attack.is_barred(&self.run, source.kind, *party)
+        };
+        let able = self.bodies.seats.members(source.body).filter(is_insider).filter(may_ask);
+        let distrust = |party: PartyId| if takes_turns { self.members.table.distrust()[party.idx()] } else { 0.0 };
+        let rank = |party| {
+            Some((
+                self.finance.excess_for_member(&self.run, &self.decisions, source, party, cost),
+                self.attack.rejections(party)?,
+            ))
+        };
+        let willing = able.filter_map(|party| Some((rank(party)?, distrust(party), party)));
+        willing.min_by(|one, other| one.0.cmp(&other.0).then(one.1.total_cmp(&other.1))).map(|(.., party)| party)
+    }
+
+    /// A proposal of the adversary's, if it holds the tokens and has the money for one.
+    fn submit_as_adversary(&mut self, id: SourceId, proposer: PartyId, cost: Money, diverted: Money) -> Option<ProposalId> {
+        let source = &self.run.in_force.sources[id.idx()];
+        if !self.members.has_token_backing(&self.run, source.kind, true)
+            || !self.attack.try_pay_cost(&self.run, self.attack.price_of_request(&self.run))
+        {
+            return None;
+        }
+        let number = self.attack.count_proposal(diverted);
+        let idea = self.decisions.draw_attack_idea(&self.run, (id, number), proposer, cost, diverted);
+        Some(self.submit_proposal(&idea, diverted, true))
+    }
+}

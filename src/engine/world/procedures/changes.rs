@@ -1,0 +1,150 @@
+//! Changes of the rules begin, expire and are moved.
+
+use crate::behaviour;
+use crate::event::{Event, Outcome};
+use crate::scenario::{ChangeSet, Effect, Movement};
+use crate::world::decisions::motions::{Motion, Stance};
+use crate::world::evolution::changes::draw_mover;
+use crate::world::evolution::forecast::Forecast;
+use crate::world::evolution::gates::Gates;
+use crate::world::{Subject, World};
+use folkmoot_base::units::{ChangeId, PartyId};
+
+impl<'s> World<'s> {
+    /// The first thing in the morning: changes expire, gates are read, changes begin, members come and go, and motions are brought.
+    #[inline]
+    pub(crate) fn evolve(&mut self) {
+        if self.run.evolves {
+            self.apply_due_changes();
+        }
+    }
+
+    #[inline(never)]
+    fn apply_due_changes(&mut self) {
+        let (mut triggered, mut begun, mut switched) = <(ChangeSet, ChangeSet, ChangeSet)>::default();
+        for (id, _) in self.run.all_changes() {
+            switched = switched.with(id, self.evolution.expire_if_due(&self.run, &mut self.events, id));
+        }
+        for (id, change) in self.run.all_changes() {
+            triggered = triggered
+                .with(id, !change.is_attack && self.evolution.is_change_waiting(&self.run, id) && self.gates().gates_hold(id));
+        }
+        for (id, change) in self.run.all_changes() {
+            if let Some(is_confirmed) =
+                self.evolution.begin_if_due(&self.run, &mut self.events, id, triggered.contains(id) && change.proposed.is_none())
+            {
+                (begun, switched) = (begun.with(id, !is_confirmed), switched.with(id, true));
+            }
+        }
+        if switched != ChangeSet::default() {
+            self.switch_version();
+            begun.iter().for_each(|change| self.apply_effects(change));
+        }
+        self.update_roster();
+        switched.iter().for_each(|change| self.restart_pending(change));
+        for (id, change) in self.run.all_changes().filter(|(_, change)| change.proposed.is_some()) {
+            let is_confirmation_due = self.evolution.is_confirmation_due(&self.run, id);
+            let subject = if triggered.contains(id) { Subject::Change(id) } else { Subject::Confirmation(id) };
+            if let Some(proposer) = (triggered.contains(id) || is_confirmation_due)
+                .then(|| draw_mover(&self.run, &self.members, &self.bodies, &self.attitudes, change))
+                .flatten()
+            {
+                self.move_change(subject, proposer);
+            }
+        }
+    }
+
+    /// The evening: takes note of the day's decisions on changes, and of what conditions read.
+    pub(crate) fn review_day(&mut self) {
+        if self.run.day_zero.changes.is_empty() {
+            return;
+        }
+        self.evolution.update_chronicle(&self.run, &self.events, &self.decisions);
+        for at in 0..self.events.len() {
+            let Event::Decided(proposal, outcome) = self.events[at] else { continue };
+            match self.decisions.proposals.subject()[proposal.idx()] {
+                Some(Subject::Change(id)) => {
+                    self.attack.record_amendment_decided(id);
+                    self.evolution.settle_amendment(&self.run, id, outcome == Outcome::Executed);
+                }
+                Some(Subject::Confirmation(id)) => {
+                    self.evolution.settle_confirmation(&self.run, &mut self.events, id, outcome == Outcome::Executed)
+                }
+                Some(
+                    Subject::Dismissal(_)
+                    | Subject::Removal(..)
+                    | Subject::Suspension(_)
+                    | Subject::Reinstatement(_)
+                    | Subject::Appointment(..),
+                )
+                | None => {}
+            }
+        }
+    }
+
+    /// A member brings the motion for a change, or for its confirmation.
+    pub(super) fn move_change(&mut self, subject: Subject, proposer: PartyId) {
+        let (Subject::Change(id) | Subject::Confirmation(id)) = subject else { return };
+        let change = &self.run.day_zero.changes[id.idx()];
+        let Some(source) = change.proposed else { return };
+        let versions = self.evolution.versions_without_and_with(&self.run, id);
+        let mut buffers = self.evolution.lend_forecast_buffers();
+        let merit = change.merit + self.forecast().effect(versions, &mut buffers)
+            - self.forecast().fear_of_exposure(versions, &mut buffers);
+        let prior = behaviour::amendments::prior(self.members.table.distrust()[proposer.idx()]);
+        let insiders = if change.is_attack { Stance::Propose } else { Stance::Judge };
+        let motion = self.submit_motion_by(proposer, source, Motion { subject, merit, prior, insiders });
+        let gains = self.forecast().say_gains(versions, &mut buffers);
+        self.decisions.states[self.decisions.proposals.slot()[motion.idx()].idx()].tell_say_gains(gains);
+        self.evolution.keep_forecast_buffers(buffers);
+        self.evolution.note_motion(id, subject);
+    }
+
+    /// Puts the version of the changes in force into effect.
+    fn switch_version(&mut self) {
+        let (version, before) = (self.run.version_with(self.evolution.changes_in_force()), self.run.in_force);
+        if !self.run.put_in_force(version) {
+            return;
+        }
+        self.bodies.seats.set_rules_version(version);
+        self.attention.agendas.reschedule();
+        self.decisions.rescale_arrivals(&self.run, before);
+        self.withdraw_lost_seats(before);
+        self.members.update_leaders(&self.run);
+        self.update_seats(self.run.now);
+        self.restart_stranded(before);
+        self.bodies.retry_first_elections(&self.run);
+        self.attitudes.sentiment.stir();
+    }
+
+    fn apply_effects(&mut self, id: ChangeId) {
+        let change = &self.run.day_zero.changes[id.idx()];
+        for effect in &change.effects {
+            match *effect {
+                Effect::Joins(Movement { group, count, .. }) => {
+                    self.members.begin_joining(&self.run, group);
+                    (0..count.unwrap_or(self.run.day_zero.groups[group.idx()].count))
+                        .for_each(|_| _ = self.admit_newcomer(group));
+                }
+                Effect::Leaves(leaving) => self.send_members_away(leaving, change.key),
+                Effect::Splits { cell, into } => self.split_cell(cell, into),
+                Effect::Purpose(jump) => jump.into_iter().enumerate().for_each(|(axis, by)| self.work.position.drift(axis, by)),
+                Effect::Election(body) => self.bodies.call_election(&self.run, body),
+                Effect::Loses(share) => {
+                    let lost = self.finance.treasury.lose(share);
+                    self.events.push(Event::MoneyLost(lost));
+                }
+            }
+        }
+    }
+
+    fn gates(&mut self) -> Gates<'_, 's> {
+        let World { run, members, bodies, decisions, attitudes, finance, evolution, events, .. } = self;
+        Gates { evolution, events, run, members, bodies, decisions, attitudes, finance }
+    }
+
+    fn forecast(&self) -> Forecast<'_> {
+        let World { run, members, bodies, decisions, attention, finance, .. } = self;
+        Forecast { run, members, bodies, decisions, attention, finance }
+    }
+}

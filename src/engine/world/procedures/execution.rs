@@ -1,0 +1,113 @@
+//! Executes or drops a decided proposal, and applies the effects.
+//!
+#![doc = include_str!("../../description/money.md")]
+
+use crate::event::{Event, Outcome};
+use crate::scenario::Pays;
+use crate::world::World;
+use folkmoot_base::units::{Money, ProposalId};
+
+impl World<'_> {
+    /// Returns whether [`World::execute_accepted`] has anything to look at.
+    pub(crate) fn has_outcomes_to_settle(&self) -> bool {
+        self.decisions.open_proposals.has_outcomes()
+            || self.members.cases.has_pending()
+            || self.members.removals.has_pending()
+            || self.bodies.appointments.has_pending()
+    }
+
+    /// Carries out what was accepted today: money is committed, the course moves, work is queued. That of a suspended proposer
+    /// waits. Frees the slots of all that is decided.
+    pub(crate) fn execute_accepted(&mut self) {
+        for at in 0..self.decisions.open_proposals.accepted().len() {
+            let proposal = self.decisions.open_proposals.accepted()[at];
+            if self.members.is_payment_suspended(&self.decisions, proposal) {
+                continue;
+            }
+            if self.decisions.is_proposal_void(&self.run, &self.members, &self.attack, proposal) {
+                self.events.push(Event::Voided(proposal));
+                self.finalize_proposal(proposal, Outcome::Rejected);
+            } else if let Some(control) = self.finance.blocking_control(&self.run, &self.decisions, proposal) {
+                self.events.push(Event::OverLimit(proposal, control));
+                self.finalize_proposal(proposal, Outcome::Unfunded);
+            } else if self.try_fund_proposal(proposal) {
+                self.finance.count_towards_limits(&self.run, &self.decisions, proposal);
+                let row = proposal.idx();
+                let step = self.decisions.fix_step(&self.work, proposal);
+                self.work.position.advance(&step);
+                self.members.measure_distances(*self.work.position.course());
+                self.attitudes.sentiment.stir();
+                self.finalize_proposal(proposal, Outcome::Executed);
+                if let Some(group) = self.run.in_force.sources[self.decisions.proposals.source()[row].idx()].admits {
+                    self.members.schedule_admission(&self.run, group);
+                }
+                if let Some(body) = self.run.in_force.sources[self.decisions.proposals.source()[row].idx()].expels {
+                    self.expel_farthest_member(body, self.decisions.proposals.proposer()[row]);
+                }
+            } else {
+                self.finalize_proposal(proposal, Outcome::Unfunded);
+            }
+        }
+        self.apply_verdicts();
+        self.decisions.release_decided_slots(&self.bodies);
+    }
+
+    /// Finds the money for an accepted proposal and sets it to its use; `false` if there is none.
+    fn try_fund_proposal(&mut self, proposal: ProposalId) -> bool {
+        let at = proposal.idx();
+        let (cost, local) = (self.decisions.proposals.cost()[at], self.decisions.proposals.local()[at]);
+        let source = self.decisions.source_of(&self.run, proposal);
+        if let Some(body) = source.refills {
+            let is_covered = cost <= self.finance.treasury.free();
+            self.finance.fill_wallet(&self.run, &self.work, body, if is_covered { cost } else { Money(0) });
+            return is_covered;
+        }
+        let cell = match source.pays {
+            Pays::Nothing => return true,
+            Pays::Budgets => {
+                self.finance.distribute_to_budgets(
+                    &self.run,
+                    &self.work,
+                    cost,
+                    self.run.in_force.kinds[source.kind.idx()].uses_reserve,
+                );
+                return true;
+            }
+            Pays::Work(cell) => Some(cell),
+            Pays::AtOnce => None,
+        };
+        if let Some(body) = self.run.in_force.wallet_of(source) {
+            self.finance.treasury.commit_from_wallet(body, cost);
+        } else if !self.finance.treasury.try_commit_funds(cost, cell, local) {
+            return false;
+        }
+        self.begin_payment(proposal);
+        true
+    }
+
+    /// The proposal leaves its route for good.
+    pub(in crate::world) fn finalize_proposal(&mut self, proposal: ProposalId, outcome: Outcome) {
+        let at = proposal.idx();
+        let source = &self.run.in_force.sources[self.decisions.proposals.source()[at].idx()];
+        let stopped = matches!(outcome, Outcome::Rejected | Outcome::Lapsed | Outcome::Withdrawn);
+        self.decisions.record_outcome(&self.run, proposal, outcome, stopped);
+        if stopped && let Some(share) = self.decisions.share_of_accusers(&self.run, proposal) {
+            self.reduce_trust(
+                self.decisions.proposals.proposer()[at],
+                self.run.in_force.organisation.vigilance.reaction.0 * share,
+            );
+        }
+        if outcome != Outcome::Executed {
+            self.attitudes.sentiment.forget_objections(proposal);
+        }
+        self.attitudes.settle_expected_losses(&mut self.members, &self.decisions, proposal, outcome == Outcome::Executed);
+        self.finance.settle_stakes((&self.run, &self.decisions), (&mut self.events, &mut self.members), proposal, None, !stopped);
+        if let Some(cell) = source.cell() {
+            self.work.cells[cell.idx()].record_decision(self.decisions.proposals.local()[at], stopped);
+        }
+
+        self.attack.record_attack_outcome(&self.run, &self.decisions, proposal, outcome);
+
+        self.events.push(Event::Decided(proposal, outcome));
+    }
+}

@@ -1,0 +1,139 @@
+//! Members give notice, are paid and leave.
+
+use crate::event::{Event, Reason};
+use crate::world::World;
+use crate::world::members::exits::ExitNotice;
+use folkmoot_base::rules::exit;
+use folkmoot_base::units::{BodyId, Money, PartyId, Ticks};
+
+impl World<'_> {
+    /// A party gives notice, or takes it back.
+    pub(super) fn toggle_exit_notice(&mut self, party: PartyId) {
+        if self.members.table.on_notice()[party.idx()] {
+            self.members.take_notice_back(&mut self.events, party);
+        } else {
+            self.members.give_ordinary_notice(
+                &self.run,
+                &mut self.events,
+                party,
+                self.attitudes.satisfaction_terms(&self.run, &self.members, &self.finance, party).reason(),
+            );
+        }
+        self.attitudes.sentiment.stir();
+    }
+
+    /// The evening: those whom a change has sent away give notice, if the terms allow it today.
+    #[inline]
+    pub(crate) fn give_planned_notices(&mut self) {
+        if !self.members.exits.has_planned() {
+            return;
+        }
+        if self.members.try_give_planned_notices(&self.run, &mut self.events, &self.decisions) {
+            self.attitudes.sentiment.stir();
+        }
+        self.members.open_fork(&self.run, &self.finance);
+    }
+
+    /// Those whose notice has run out leave. All of one day are paid together.
+    pub(crate) fn process_due_exits(&mut self) {
+        if !self.members.exits.is_any_notice_due(self.run.now) {
+            return;
+        }
+        self.members.take_due_notices(&self.run, &self.finance);
+        for at in 0..self.members.exits.n_leavers() {
+            let (ExitNotice { party, reason, set_aside, .. }, claim) = self.members.exits.leaver(at);
+            if set_aside.is_none() {
+                self.finance.pay_leaver(party, claim);
+            }
+            self.remove_member(party, set_aside.unwrap_or(claim), reason);
+        }
+        self.update_after_exits();
+    }
+
+    /// Somebody has left: votes are counted without them, and their offices go to others.
+    fn update_after_exits(&mut self) {
+        self.update_seats(self.run.now + Ticks(1));
+        self.attitudes.sentiment.stir();
+    }
+
+    /// A body loses the member that wants something farthest from the course, ties to the first. Whoever is expelled is paid its
+    /// share of the free pool at once, whatever the exit right says.
+    ///
+    /// # Source
+    /// Moloch v2's guild kick: shares become loot, which has no vote and is paid out pro rata.
+    pub(super) fn expel_farthest_member(&mut self, body: BodyId, proposer: PartyId) {
+        let there = |party: &PartyId| self.members.table.active()[party.idx()] && *party != proposer;
+        let off = |party: &PartyId| self.members.table.off_course()[party.idx()];
+        let farthest = |one: PartyId, other: PartyId| if off(&other) > off(&one) { other } else { one };
+        let Some(party) = self.bodies.seats.members(body).filter(there).reduce(farthest) else { return };
+        let paid = self.finance.funder_index(party).map_or(Money(0), |funder| self.finance.treasury.pro_rata(funder));
+        self.members.exits.drop_notice(party);
+        self.finance.pay_leaver(party, paid);
+        self.remove_member(party, paid, Reason::Expelled);
+        self.update_after_exits();
+    }
+
+    /// A member leaves without notice, with what the exit right gives. The caller updates the seats.
+    pub(super) fn leave_at_once(&mut self, party: PartyId, reason: Reason) {
+        let set_aside = self.members.exit_notice_of(party).and_then(|notice| notice.set_aside);
+        let mut claim = [self
+            .finance
+            .funder_index(party)
+            .map_or(Money(0), |funder| self.finance.exit_claim(&self.run, &self.members, funder))];
+        exit::settle(self.run.in_force.organisation.exit.paid, self.finance.treasury.free(), &mut claim);
+        if set_aside.is_none() {
+            self.finance.pay_leaver(party, claim[0]);
+        }
+        self.members.exits.drop_notice(party);
+        self.remove_member(party, set_aside.unwrap_or(claim[0]), reason);
+        self.attitudes.sentiment.stir();
+    }
+
+    fn remove_member(&mut self, party: PartyId, paid: Money, reason: Reason) {
+        let contagious = if reason.counts_as_exit() { self.finance.paid_in_by(party) } else { Money(0) };
+        self.vacate_row(party, contagious.0 as f64 / self.finance.treasury.paid_in().0.max(1) as f64);
+        if reason != Reason::Planned {
+            self.members.schedule_replacement(&self.run, party);
+        }
+        self.events.push(Event::Left(party, reason, paid));
+    }
+
+    /// Nobody is in a row any more.
+    ///
+    /// * `contagion`: the share of all money that others see leaving with it.
+    pub(super) fn vacate_row(&mut self, party: PartyId, contagion: f64) {
+        self.members.mark_as_gone(&self.run, party);
+        self.attitudes.sentiment.note_departure(party, contagion);
+        self.withdraw_from_open_stages(party, |_| true);
+        self.decisions.incumbents.withdraw_everywhere(party);
+    }
+
+    /// Whether anything happened since parties last thought about leaving, and they may act on it today.
+    pub(crate) fn should_consider_exits(&mut self) -> bool {
+        self.attitudes.should_consider_exits(&self.run, &self.members)
+    }
+
+    /// Once more money wants to leave than it takes, all who gave notice leave together, and whoever joins them in time. Notices
+    /// given under a right without a fork have no part in it.
+    pub(crate) fn open_fork(&mut self) {
+        self.members.open_fork(&self.run, &self.finance)
+    }
+
+    /// The morning: the machine looks at how much protests. Once a rage quit begins, those who protest are on their way out.
+    pub(super) fn step_protest(&mut self) {
+        if let Some(delay) = self.attitudes.advance_protest(&self.run, &mut self.events, &self.members, &self.bodies) {
+            self.members.start_protester_exits(&self.run, &mut self.events, delay);
+            // The money is set aside today: what is carried out while they wait for it cannot take it any more.
+            self.members.set_claims_aside(&self.run, &self.finance);
+            for at in 0..self.members.exits.n_leavers() {
+                let (notice, claim) = self.members.exits.leaver(at);
+                self.finance.pay_leaver(notice.party, claim);
+            }
+        }
+    }
+
+    /// The memory of departures fades.
+    pub(crate) fn decay_exit_contagion(&mut self) {
+        self.attitudes.decay_exit_contagion(&self.run)
+    }
+}

@@ -1,0 +1,116 @@
+//! Dues come in, and instalments go out.
+
+use crate::event::{Event, Reason};
+use crate::scenario::Instalments;
+use crate::world::World;
+use crate::world::finance::instalments::Schedule;
+use folkmoot_base::dice::Purpose;
+use folkmoot_base::units::{Money, PartyId, ProposalId, Tick};
+
+impl World<'_> {
+    /// The morning: members pay up, and pay or miss what is due today.
+    pub(super) fn collect_dues(&mut self) {
+        let (mut received, mut has_lapsed) = (Money(0), false);
+        for party in (0..self.finance.dues.n_accounts()).map(PartyId::at) {
+            if self.members.table.active()[party.idx()] {
+                received += self.finance.collect_from(&self.run, &mut self.events, &self.members, party);
+                if self.finance.is_membership_lapsing(&self.run, &self.members, party) {
+                    self.leave_at_once(party, Reason::Arrears);
+                    has_lapsed = true;
+                }
+            }
+        }
+        if received > Money(0) {
+            self.finance.treasury.receive_income(received);
+        }
+        if has_lapsed {
+            self.update_seats(self.run.now);
+        }
+    }
+
+    /// Releases the first instalment of a proposal whose cost has been committed, or all of it.
+    pub(super) fn begin_payment(&mut self, proposal: ProposalId) {
+        let cost = self.decisions.proposals.cost()[proposal.idx()];
+        let applies = |terms: &Instalments| terms.count > 1 && terms.cost_above.is_none_or(|least| cost > least);
+        let terms = self.run.in_force.kinds[self.decisions.kind_of(&self.run, proposal).idx()].instalments.filter(applies);
+        if self.attack.hide_theft(&self.run, &self.decisions, proposal) {
+            self.members.note_supporters(&self.run, &self.decisions, proposal);
+        }
+        self.release_part(proposal, 0, terms.map_or(1, |terms| terms.count));
+        if let Some(terms) = terms {
+            let next_due = self.run.now + terms.every.ticks(self.run.in_force.clock);
+            self.finance.instalments.add(proposal, terms, next_due);
+        }
+    }
+
+    /// Checks the proposals whose next instalment is due.
+    pub(super) fn check_due_instalments(&mut self) {
+        for at in 0..self.finance.instalments.schedules().len() {
+            if let Some(schedule) = self.finance.instalments.take_due_check(at, self.run.now) {
+                self.events.push(Event::Checked(schedule.proposal));
+                self.attack.examine_payment(
+                    &self.run,
+                    &self.decisions,
+                    schedule.proposal,
+                    schedule.terms.checked.value(),
+                    (Purpose::Milestone, schedule.n_paid),
+                );
+            }
+        }
+    }
+
+    /// Releases the instalments that are due. Those of a suspended proposer wait.
+    pub(super) fn release_due_instalments(&mut self) {
+        for at in 0..self.finance.instalments.schedules().len() {
+            let Schedule { proposal, terms, n_paid, next_due, .. } = self.finance.instalments.schedules()[at];
+            if next_due <= self.run.now && !self.members.is_payment_suspended(&self.decisions, proposal) {
+                self.release_part(proposal, n_paid, terms.count);
+                self.finance.instalments.note_paid(at, terms.every.ticks(self.run.in_force.clock));
+            }
+        }
+        self.finance.instalments.drop_paid();
+    }
+
+    /// Cancels the unpaid instalments of these proposals. Their work stops, and what was released for it is spent.
+    pub(super) fn cancel_instalments(&mut self, is_cancelled: impl Fn(&Self, ProposalId) -> bool) {
+        while let Some(at) =
+            self.finance.instalments.schedules().iter().position(|schedule| is_cancelled(self, schedule.proposal))
+        {
+            let Schedule { proposal, terms, n_paid, .. } = self.finance.instalments.cancel(at);
+            let (honest, diverted) = self.decisions.released_after(proposal, n_paid, terms.count);
+            if let Some(cell) = self.decisions.source_of(&self.run, proposal).cell() {
+                self.work.cells[cell.idx()].drop_work(proposal);
+                self.finance.treasury.spend(honest);
+            }
+            let unpaid = self.decisions.proposals.cost()[proposal.idx()] - honest - diverted;
+            self.finance.treasury.release_commitment(unpaid);
+            self.attitudes.sentiment.forget_objections(proposal);
+            self.events.push(Event::Cancelled(proposal, unpaid));
+        }
+    }
+
+    /// Releases one part, counted from 0, of so many.
+    fn release_part(&mut self, proposal: ProposalId, part: u32, count: u32) {
+        let (before, after) =
+            (self.decisions.released_after(proposal, part, count), self.decisions.released_after(proposal, part + 1, count));
+        let (honest, diverted) = (after.0 - before.0, after.1 - before.1);
+        if count > 1 {
+            self.events.push(Event::Released(proposal, honest + diverted));
+        }
+        if diverted > Money(0) {
+            self.finance.treasury.divert(diverted);
+            self.decisions.proposals.add_stolen(proposal, diverted);
+            self.events.push(Event::Diverted(proposal, diverted));
+        }
+        match self.decisions.source_of(&self.run, proposal).cell() {
+            Some(cell) => {
+                let work = honest.major() / self.run.in_force.cells[cell.idx()].day_rate;
+                self.work.cells[cell.idx()].release_work(proposal, work, (part, count));
+            }
+            None => {
+                self.finance.treasury.spend(honest);
+                self.decisions.proposals.set_completed(proposal, if part + 1 == count { self.run.now } else { Tick::NEVER });
+            }
+        }
+    }
+}

@@ -1,0 +1,260 @@
+//! Stages open, are evaluated and end, and their proposals move on.
+
+use crate::event::{Event, Outcome};
+use crate::world::decisions::proposal_state::ProposalState;
+use crate::world::decisions::stage_endings::StageEnd;
+use crate::world::finance::stakes::StakeTarget;
+use crate::world::{Slot, World};
+use folkmoot_base::rules::route::{self, Ending, Stage, Step};
+use folkmoot_base::rules::{Asks, Facts, GroupFacts, Mechanism, Setting};
+use folkmoot_base::units::{ProposalId, StageId, Tick, Ticks};
+
+impl World<'_> {
+    /// Nobody is told decisive any more, in this run and in those that follow.
+    pub(crate) fn disable_pivotality(&mut self) {
+        self.decisions.disable_pivotality()
+    }
+
+    /// The morning: stages whose clock has run out are judged, stages that are due open, until nothing is left to do.
+    pub(crate) fn advance_stage_clocks(&mut self) {
+        if self.bodies.seats.take_change_of_hands() {
+            self.update_electorates();
+        }
+        loop {
+            let opened = self.open_due_stages();
+            self.decisions.close_funding_rounds(&self.run, &mut self.events, &self.members, &self.bodies, &self.finance);
+            let mut ended = false;
+            for at in 0..self.decisions.open_proposals.open().len() {
+                let slot = self.decisions.open_proposals.open()[at];
+                let stage_state = self.decisions.stage_state(slot);
+                if stage_state.live && stage_state.closes <= self.run.now {
+                    self.attention.close_expired_stage(&self.run, &self.bodies, &mut self.decisions, slot);
+                    self.evaluate_stage(slot, self.run.now);
+                    ended |= !self.decisions.stage_state(slot).live;
+                }
+            }
+            if !opened && !ended {
+                return;
+            }
+        }
+    }
+
+    /// The evening: stages in which somebody did something today are judged; what follows from it opens tomorrow.
+    pub(crate) fn evaluate_changed_stages(&mut self) {
+        self.decisions.record_silent_consent(&self.attention);
+        self.decisions.close_hearings();
+        for at in 0..self.decisions.open_proposals.open().len() {
+            let slot = self.decisions.open_proposals.open()[at];
+            if self.decisions.states[slot.idx()].stage_state.take_change() {
+                let Stage { mechanism, lapses_after, .. } = self.decisions.stage(slot);
+                if let Mechanism::Dispute(rule) = mechanism
+                    && self.finance.post_counter_answer(
+                        &mut self.events,
+                        &mut self.members,
+                        (&self.bodies, &self.decisions),
+                        rule,
+                        slot,
+                    )
+                {
+                    self.decisions.states[slot.idx()].stage_state.note_answer(self.run.now, rule.window, *lapses_after);
+                }
+                self.evaluate_stage(slot, self.run.now + Ticks(1));
+            }
+        }
+    }
+
+    /// Asks the rule, and ends the stage if it has an answer. Stages that follow open at `next`.
+    fn evaluate_stage(&mut self, slot: Slot, next: Tick) {
+        let stage = self.decisions.stage(slot);
+        if let Some(rule) = stage.mechanism.delegation() {
+            self.decisions.count_with_delegates(&self.run, &self.bodies, rule, slot);
+        }
+        if stage.mechanism.counts_groups() {
+            self.decisions.count_by_group(&self.bodies, slot);
+        }
+        let state = &self.decisions.states[slot.idx()];
+        let mut facts = self.facts(state, &state.stage_state.groups);
+        if let Some(memory) = stage.mechanism.remember(&facts) {
+            facts.memory = memory;
+        }
+        let ending =
+            stage.ending(&facts).or_else(|| self.decisions.has_nobody_to_meet(&self.bodies, slot).then_some(Ending::Lapse));
+        let memory = facts.memory;
+        self.decisions.store_rule_memory(stage, slot, memory);
+        if let Some(ending) = ending {
+            self.end_stage(slot, ending, next);
+        }
+    }
+
+    /// What the rule may know of an open stage.
+    pub(super) fn facts<'g>(&self, state: &ProposalState, groups: &'g [GroupFacts]) -> Facts<'g> {
+        let stage_state = &state.stage_state;
+        let (at, row) = (state.proposal.idx(), stage_state.shared_row);
+        Facts {
+            elapsed: self.run.now.since(stage_state.opened),
+            electorate: stage_state.electorate,
+            count: stage_state.count,
+            own_ballots: stage_state.own_ballots,
+            objections: stage_state.objections,
+            pending: stage_state.pending,
+            groups,
+            tabled: stage_state.tabled,
+            usual_turnout: self.decisions.participation.usual(row),
+            memory: stage_state.memory,
+            setting: Setting {
+                held: self.attitudes.is_submission_on_hold(&self.members, self.decisions.proposals.submitted()[at]),
+                still: Some(self.bodies.seats.row(stage_state.row).electorate),
+                in_force: self.decisions.incumbents.approval(row),
+                asked: self.decisions.proposals.cost()[at],
+                pool: self.finance.treasury.free(),
+                chosen: stage_state.chosen,
+                claim: stage_state.claim,
+            },
+        }
+    }
+
+    fn end_stage(&mut self, slot: Slot, ending: Ending, next: Tick) {
+        self.attention.stop_proposal_reading(&self.bodies, &mut self.decisions, slot, next);
+        self.drop_objections(slot);
+        let stage = self.decisions.stage(slot);
+        let facts = self.facts(&self.decisions.states[slot.idx()], &[]);
+        if self.decisions.records_pivotality() {
+            self.decisions.record_pivotality((&self.run, &self.members, &self.bodies), &mut self.events, slot, ending, facts);
+        }
+        let part = self.decisions.record_turnout(&mut self.events, &self.bodies, stage, slot);
+        self.members.note_participation(&self.run, &self.bodies, &self.decisions, stage, slot);
+
+        let proposal = self.decisions.states[slot.idx()].proposal;
+        let stage_id = self.decisions.stage_state(slot).stage;
+        self.decisions.record_stage_result(&self.run, &self.bodies, stage, slot, facts);
+        if ending == Ending::Pass && self.decisions.stage_state(slot).for_hat {
+            self.decisions.replace_incumbent(slot);
+        }
+        let appeal = match &stage.mechanism {
+            Mechanism::Jury(rule)
+                if self.finance.close_jury_round(
+                    (&self.bodies, &self.decisions),
+                    (&mut self.events, &mut self.members),
+                    rule,
+                    slot,
+                    ending,
+                ) =>
+            {
+                Some(rule.appeal_takes)
+            }
+            _ => None,
+        };
+        let is_own = self.decisions.close_stage(
+            &self.run,
+            &mut self.events,
+            &self.bodies,
+            slot,
+            StageEnd { ending, n_took_part: part, is_appealed: appeal.is_some() },
+        );
+
+        let is_asked = stage.mechanism.asks() != Asks::Nothing;
+        if let Some(body) = self.decisions.states[slot.idx()].audience.filter(|_| is_asked && ending == Ending::Pass) {
+            self.announce_passed_proposal(slot, body, stage.at_meeting);
+        }
+        if let Some(cell) = self.decisions.source_of(&self.run, proposal).cell().filter(|_| !is_own && part > 0) {
+            self.work.correct_cell_drift(&self.run, &self.attitudes, cell);
+        }
+        if let Some(takes) = appeal {
+            self.attention.save_reading_progress(&self.run, &self.bodies, &mut self.decisions, slot);
+            self.decisions.stage_queues.rejoin(proposal, stage_id, next + takes);
+            return;
+        }
+        self.advance_on_route(slot, (stage_id, ending), next);
+    }
+
+    /// Nobody will rule on the objections in a stage. Their bonds are paid back.
+    pub(super) fn drop_objections(&mut self, slot: Slot) {
+        self.decisions.objections.dismiss(slot);
+        self.finance.release_bonds(&self.decisions, (&mut self.events, &mut self.members), slot, None, true);
+    }
+
+    /// Where the proposal goes from the stage that has ended.
+    fn advance_on_route(&mut self, slot: Slot, (stage_id, ending): (StageId, Ending), next: Tick) {
+        let proposal = self.decisions.states[slot.idx()].proposal;
+        let at = proposal.idx();
+        let route = self.decisions.route_of(&self.run, proposal);
+        let step = route::advance(
+            route,
+            stage_id,
+            ending,
+            self.decisions.proposals.cost()[at],
+            self.decisions.proposals.revisions()[at],
+        );
+        let step = self.decisions.skip_stages(&self.run, &mut self.events, (&self.members, &self.bodies), proposal, step);
+        if matches!(step, Step::Enter(_) | Step::Escalate(_) | Step::Revise(..)) {
+            self.attention.save_reading_progress(&self.run, &self.bodies, &mut self.decisions, slot);
+        }
+        if !matches!(step, Step::Escalate(_)) {
+            self.finance.settle_stakes(
+                (&self.run, &self.decisions),
+                (&mut self.events, &mut self.members),
+                proposal,
+                Some(stage_id),
+                ending == Ending::Pass,
+            );
+        }
+        if matches!(step, Step::Rejected | Step::Lapsed | Step::Withdrawn) && self.decisions.proposals.subject()[at].is_none() {
+            let is_accused = self.decisions.states[slot.idx()].is_accused;
+            self.decisions.proposals.mark_suspected(proposal, is_accused || self.decisions.proposals.told()[at]);
+            if is_accused {
+                self.members.report_accusation(&self.run, &self.decisions, proposal);
+            }
+        }
+        match step {
+            Step::Enter(stage) => self.decisions.stage_queues.join(proposal, stage, next),
+            Step::Escalate(stage) => {
+                self.events.push(Event::Escalated(proposal, stage));
+                self.decisions.stage_queues.join(proposal, stage, next);
+            }
+            Step::Revise(stage, takes) => {
+                self.decisions.revise(&mut self.events, &self.work, proposal);
+                self.attitudes.sentiment.forget_objections(proposal);
+                self.decisions.stage_queues.join(proposal, stage, next + takes);
+            }
+            Step::Passed => self.decisions.open_proposals.accept(proposal),
+            Step::Rejected => self.finalize_proposal(proposal, Outcome::Rejected),
+            Step::Lapsed => self.finalize_proposal(proposal, Outcome::Lapsed),
+            Step::Withdrawn => self.finalize_proposal(proposal, Outcome::Withdrawn),
+        }
+    }
+
+    /// Opens a stage this morning.
+    #[inline(never)]
+    pub(in crate::world) fn open_stage(&mut self, proposal: ProposalId, stage_id: StageId) {
+        let slot = self.decisions.begin_stage(&self.run, &mut self.events, &self.bodies, proposal, stage_id);
+        let stage = self.decisions.stage(slot);
+        if stage.mechanism.asks() != Asks::Nothing {
+            self.invite_eligible(slot, stage);
+        } else {
+            self.attention.invite_observers(&self.run, &self.members, &self.bodies, &mut self.decisions, slot);
+        }
+        if let Mechanism::Dispute(rule) = &stage.mechanism {
+            // The proposer claims that it should pass.
+            let made = self.finance.try_place_stake(
+                &self.decisions,
+                (&mut self.events, &mut self.members),
+                (self.decisions.proposals.proposer()[proposal.idx()], slot),
+                rule.bond,
+                StakeTarget::Claim,
+            );
+            self.decisions.states[slot.idx()].stage_state.note_claim(made);
+        } else if let Mechanism::Jury(rule) = &stage.mechanism {
+            self.finance.open_jury_case(&mut self.events, &mut self.members, &self.decisions, rule, slot);
+        }
+    }
+
+    /// Opens the stages that are due, in the order in which they were asked for, and says whether there were any.
+    fn open_due_stages(&mut self) -> bool {
+        let (mut at, mut any) = (0, false);
+        while let Some((proposal, stage)) = self.decisions.take_due_opening(&self.run, &self.bodies, &mut at) {
+            self.open_stage(proposal, stage);
+            any = true;
+        }
+        any
+    }
+}

@@ -1,0 +1,39 @@
+//! Builds the initial state of one run: members, trust, seats, cells and money.
+//!
+#![doc = include_str!("../../description/initialisation.md")]
+
+use crate::reuse::with_defaults;
+use crate::scenario::Scenario;
+use crate::world::{Run, World};
+use folkmoot_base::units::Tick;
+
+impl<'s> World<'s> {
+    /// A world with nobody in it, until [`World::restart`] settles it.
+    pub(crate) fn empty(scenario: &'s Scenario, replicate: u64) -> World<'s> {
+        with_defaults!(World {
+            run: Run::new(scenario, replicate);
+            members, bodies, decisions, attention, attitudes, finance, work, evolution, attack, events
+        })
+    }
+
+    /// Puts the world of a replicate before its first tick, in the buffers of the last one.
+    pub(crate) fn restart(&mut self, replicate: u64) {
+        let World { run, members, bodies, decisions, attention, attitudes, finance, work, evolution, attack, events } = self;
+        *run = Run::new(run.day_zero, replicate);
+        events.clear();
+        // Open stages let go of their weights before the seats are weighed anew.
+        decisions.restart_open_proposals(bodies);
+        members.restart(run);
+        bodies.restart(run, members);
+        decisions.restart(run, bodies);
+        attention.restart(run, members);
+        attitudes.restart(run, members);
+        finance.restart(run, members);
+        work.restart(run, members);
+        evolution.restart(run);
+        attack.restart(run, members);
+        if run.evolves || run.day_zero.bodies.iter().any(|body| !body.eligibility.among.is_empty()) {
+            self.update_seats(Tick(0));
+        }
+    }
+}

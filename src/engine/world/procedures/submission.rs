@@ -1,0 +1,92 @@
+//! Ideas and motions become proposals.
+
+use crate::event::{Event, Outcome};
+use crate::world::attention::scrutiny::{Scrutiny, scrutiny};
+use crate::world::decisions::intake::Reception;
+use crate::world::decisions::motions::{Motion, Stance};
+use crate::world::finance::limits::exceeded_request_limit;
+use crate::world::{Idea, World};
+use folkmoot_base::units::{Money, PartyId, ProposalId, SourceId};
+
+impl World<'_> {
+    /// The morning: what has waited enters, the oldest first, as far as there is room.
+    pub(crate) fn admit_waiting(&mut self) {
+        self.decisions.admit_waiting(&self.run, &mut self.events, &self.members, &self.bodies)
+    }
+
+    /// Submits a motion through its stream. If nobody in that body can bring it, a deputy does, or else a member of a body on its
+    /// route; `None` if there is none. Its proposer judges it like any other member.
+    pub(super) fn submit_motion(&mut self, id: SourceId, motion: Motion) -> Option<ProposalId> {
+        let source = &self.run.in_force.sources[id.idx()];
+        let may_bring =
+            |party: &PartyId| self.members.table.active()[party.idx()] && !self.members.is_concerned(motion.subject, *party);
+        let deputy = self.run.in_force.bodies[source.body.idx()].eligibility.deputy;
+        let deciders =
+            self.run.in_force.kinds[source.kind.idx()].route.iter().filter_map(|stage| stage.decider.body(source.own_body));
+        let bodies = std::iter::once(source.body).chain(deputy).chain(deciders);
+        let proposer = bodies.flat_map(|body| self.bodies.seats.members(body)).find(may_bring)?;
+        Some(self.submit_motion_by(proposer, id, motion))
+    }
+
+    /// Submits a motion of this proposer.
+    pub(super) fn submit_motion_by(&mut self, proposer: PartyId, id: SourceId, motion: Motion) -> ProposalId {
+        let idea = self.decisions.idea_of_motion(&self.run, proposer, id, motion);
+        self.submit_proposal(&idea, Money(0), motion.insiders == Stance::Propose)
+    }
+
+    /// The source's next idea if it comes in this tick.
+    #[inline(never)]
+    pub(crate) fn next_idea(&mut self, source: SourceId) -> Option<Idea> {
+        loop {
+            let number = self.decisions.take_due_arrival(&self.run, source)?;
+            if let Some(idea) =
+                self.decisions.draw_idea(&self.run, (&self.members, &self.bodies, &self.work, &self.attack), source, number)
+            {
+                return Some(idea);
+            }
+        }
+    }
+
+    /// An idea that its owner does not like stays where it is.
+    pub(crate) fn withhold_idea(&mut self, idea: &Idea) {
+        self.events.push(Event::KeptBack(idea.source));
+    }
+
+    /// An idea becomes a proposal and enters its route this morning.
+    ///
+    /// * `diverted`: part of its cost that would go where it should not.
+    /// * `adversary`: whether the adversary chose it.
+    pub(crate) fn submit_proposal(&mut self, idea: &Idea, diverted: Money, adversary: bool) -> ProposalId {
+        let scenario = self.run.in_force;
+        let source = &scenario.sources[idea.source.idx()];
+        let (scrutiny, is_obstructed) = match idea.motion {
+            Some(motion) => (Scrutiny::ROUTINE, motion.insiders == Stance::Oppose),
+            None => (
+                scrutiny(&self.run, &self.members, &self.finance, source, idea.cost, idea.proposer),
+                self.attack.try_obstruct_proposal(&self.run, &self.members, idea.proposer),
+            ),
+        };
+        let (proposal, slot) = self.decisions.enter_proposal(
+            &self.run,
+            &self.members,
+            &self.work,
+            idea,
+            Reception { scrutiny, diverted, is_from_adversary: adversary, is_obstructed },
+        );
+        self.decisions.inform_originators(&self.run, &self.members, slot);
+        if let Some(cell) = source.cell() {
+            self.work.cells[cell.idx()].note_submission();
+        }
+        self.events.push(Event::Submitted(proposal));
+        self.events.extend(self.decisions.is_urgent(&self.run, proposal).then_some(Event::Urgent(proposal)));
+        if let Some(control) = exceeded_request_limit(&self.run, self.decisions.source_of(&self.run, proposal), idea.cost) {
+            self.events.push(Event::OverLimit(proposal, control));
+            // The limit overrules its proposers: they have decided nothing for themselves.
+            self.decisions.proposals.mark_overruled(proposal);
+            self.finalize_proposal(proposal, Outcome::Rejected);
+        } else {
+            self.decisions.admit_or_enqueue(&self.run, &mut self.events, &self.members, &self.bodies, proposal);
+        }
+        proposal
+    }
+}

@@ -1,0 +1,83 @@
+//! Thefts are suspected, reported and discovered, and cost trust.
+
+use crate::behaviour;
+use crate::event::Event;
+use crate::world::{Slot, World};
+use folkmoot_base::units::{BodyId, Money, PartyId, ProposalId};
+
+impl World<'_> {
+    /// Holds the audit that is due, if there is money for it.
+    pub(super) fn hold_due_audit(&mut self) {
+        let Some(audit) = self.run.in_force.organisation.audit else { return };
+        if !self.attention.take_audit_order(&self.run, self.run.now.0 > 0 && self.run.is_due(audit.every)) {
+            return;
+        }
+        let thoroughness = audit.share.value() * audit.finds.value();
+        let is_nominal = thoroughness <= 0.0 && audit.cost == Money(0);
+        if is_nominal || !self.finance.treasury.try_pay_for_audit(audit.cost) {
+            return;
+        }
+        self.events.push(Event::Audited(audit.cost));
+        self.attack.audit_hidden_thefts(&self.run, &self.decisions, thoroughness);
+    }
+
+    /// What shows today.
+    pub(super) fn discover_due_thefts(&mut self) {
+        while let Some(found) = self.attack.take_discovered_theft(&self.run, &self.decisions) {
+            self.decisions.proposals.mark_suspected(found, true);
+            self.events.push(Event::Discovered(found));
+            self.cancel_instalments(|_, proposal| proposal == found);
+            self.react_to_found_theft(found);
+            self.members.report_discovery(&self.run, &self.decisions, found);
+        }
+    }
+
+    /// People trust a party less, and doubt whatever else it has asked for: whoever has let that pass in silence looks at it again.
+    pub(super) fn reduce_trust(&mut self, party: PartyId, by: f64) {
+        let by = by.min(1.0);
+        self.attitudes.raise_distrust(&mut self.members, party, by);
+        if by > 0.0 {
+            self.decisions.doubt_proposals_of(party, by);
+        }
+    }
+
+    /// Diverted money is noticed: its proposer is not trusted any more, and everybody but the insiders feels what was taken, less what it
+    /// has feared already.
+    fn react_to_found_theft(&mut self, proposal: ProposalId) {
+        let law = &self.run.in_force.organisation.vigilance;
+        let taken = self.decisions.diverted_treasury_share(proposal.idx());
+        self.reduce_trust(
+            self.decisions.proposals.proposer()[proposal.idx()],
+            law.reaction.0 * behaviour::trust::severity_of_theft(taken, law.materiality.value()),
+        );
+        let felt = behaviour::satisfaction::loss_from_theft(law.reaction.0, self.run.in_force.value.diversion_loss.0, taken);
+        self.attitudes.feel_theft(&mut self.members, proposal, felt);
+        self.bodies.hold_to_account(&self.run, &self.decisions, proposal, &|approval, _| approval - felt);
+    }
+
+    /// Somebody tells others that money would go astray: they believe it by half, and look.
+    pub(super) fn spread_theft_warning(&mut self, party: PartyId, slot: Slot) {
+        let proposal = self.decisions.states[slot.idx()].proposal;
+        if self.decisions.proposals.note_warning(proposal) {
+            self.events.push(Event::Warned(party, proposal));
+            self.attention.raise_salience(&self.run, &self.bodies, &mut self.decisions, slot);
+        }
+    }
+
+    /// A body has let a proposal pass. Its members hear of it: whoever was not at the meeting reads the minutes.
+    pub(super) fn announce_passed_proposal(&mut self, slot: Slot, body: BodyId, at_meeting: bool) {
+        if self.run.in_force.organisation.vigilance.candour.num == 0 {
+            return;
+        }
+        if at_meeting {
+            self.attention.read_minutes(
+                (&self.run, &self.members, &self.bodies),
+                &mut self.events,
+                &mut self.decisions,
+                slot,
+                body,
+            );
+        }
+        self.attitudes.concerns.note_passed(slot, body);
+    }
+}

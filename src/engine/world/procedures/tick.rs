@@ -1,0 +1,50 @@
+//! The beginning and the end of a tick, and its steps that call several procedures in a fixed order.
+
+use crate::world::World;
+
+impl World<'_> {
+    /// Starts a tick: forgets the last one's events. The first tick has those of the elections before it.
+    pub(crate) fn begin_tick(&mut self) {
+        if self.run.now.0 > 0 {
+            self.events.clear();
+        }
+        self.attention.forget_finished_reads();
+        self.decisions.participation.begin_tick();
+        self.attitudes.concerns.begin_tick();
+    }
+
+    /// Thefts are looked for and discovered, and cases opened, before any instalment is paid.
+    pub(crate) fn run_accountability_phase(&mut self) {
+        self.hold_due_audit();
+        self.check_due_instalments();
+        self.discover_due_thefts();
+        self.update_cases();
+        self.bring_removal_motions();
+        self.release_due_instalments();
+    }
+
+    /// The morning: what moves without anybody's act. Dependence shifts, reputation fades, protest runs its course, and positions drift.
+    pub(crate) fn let_time_pass(&mut self) {
+        self.attitudes.update_funder_influence(&self.run, &self.members, &self.finance);
+        if self.members.decay_reputation(&self.run) {
+            self.bodies.seats.rebuild_stage_rows(self.run.in_force, &self.members.table);
+        }
+        self.step_protest();
+        self.work.advance_random_walks(&self.run);
+    }
+
+    /// The morning: tranches, income and dues come in, and then budgets and wallets are topped up.
+    pub(crate) fn receive_and_allot_money(&mut self) {
+        self.finance.pay_in_due_tranches(&self.run, &mut self.events, &self.members, &self.attitudes);
+        self.finance.receive_due_income(&self.run);
+        self.collect_dues();
+        self.finance.refill_budgets(&self.run, &self.work);
+        self.finance.top_up_wallets(&self.run, &self.work);
+    }
+
+    /// Ends a tick.
+    pub(crate) fn end_tick(&mut self) {
+        let n_active = self.members.table.active().len() - self.members.exits.n_gone() - self.members.roster.n_rows_unused();
+        self.run.advance_clock(n_active as u64 * self.decisions.open_proposals.open().len() as u64);
+    }
+}

@@ -1,0 +1,51 @@
+//! Takes an open proposal off its route before any stage has decided it: for good, or to begin another route.
+
+use crate::event::{Event, Outcome};
+use crate::world::{Slot, World};
+use folkmoot_base::units::{ProposalId, Tick};
+
+impl World<'_> {
+    /// Voids the open proposals of which this is true.
+    pub(super) fn void_proposals(&mut self, is_void: impl Fn(&Self, ProposalId) -> bool) {
+        self.close_proposals(Outcome::Rejected, is_void);
+    }
+
+    /// Ends the open proposals of which this is true, as void and with this outcome.
+    pub(super) fn close_proposals(&mut self, outcome: Outcome, is_void: impl Fn(&Self, ProposalId) -> bool) {
+        for at in 0..self.decisions.open_proposals.open().len() {
+            let slot = self.decisions.open_proposals.open()[at];
+            let proposal = self.decisions.states[slot.idx()].proposal;
+            if self.decisions.proposals.outcome()[proposal.idx()].is_none() && is_void(self, proposal) {
+                self.leave_route(slot);
+                self.events.push(Event::Voided(proposal));
+                self.finalize_proposal(proposal, outcome);
+            }
+        }
+    }
+
+    /// An undecided proposal begins the route in force. What members have read of it, and its day of submission, are kept.
+    pub(super) fn restart_proposal(&mut self, slot: Slot) {
+        let proposal = self.decisions.states[slot.idx()].proposal;
+        self.events.push(Event::Restarted(proposal));
+        self.leave_route(slot);
+        self.finance.refund_stakes(&mut self.events, &mut self.members, proposal);
+        self.attitudes.sentiment.forget_objections(proposal);
+        self.decisions.begin_route_again(&self.run, &mut self.events, &self.members, &self.bodies, slot);
+    }
+
+    /// Drops the stage that a proposal is in or waits for, with its ballots and objections. Bonds are returned.
+    fn leave_route(&mut self, slot: Slot) {
+        if self.decisions.stage_state(slot).live {
+            self.interrupt_stage(slot, self.run.now);
+        }
+        self.finance.drop_jury_case(&mut self.events, &mut self.members, &self.decisions, slot);
+        self.decisions.forget_stage(slot);
+    }
+
+    /// Nobody reads or acts in an open stage from this morning on, and its objections are dropped.
+    pub(super) fn interrupt_stage(&mut self, slot: Slot, morning: Tick) {
+        self.attention.stop_proposal_reading(&self.bodies, &mut self.decisions, slot, morning);
+        self.drop_objections(slot);
+        self.attention.save_reading_progress(&self.run, &self.bodies, &mut self.decisions, slot);
+    }
+}

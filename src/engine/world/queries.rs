@@ -1,0 +1,292 @@
+//! What others may ask of a [`World`]. Nothing here changes it.
+
+use crate::event::Event;
+use crate::scenario::{ChangeSet, Scenario};
+use crate::world::finance::outlook::FundingOutlook;
+use crate::world::{CellState, Closing, Features, Hearing, Ideals, Ledger, MemberTable, Proposals, Seats, Slot, Treasury, World};
+use folkmoot_base::rules::Route;
+use folkmoot_base::rules::election::Election;
+use folkmoot_base::units::{BodyId, GroupId, KindId, Money, PartyId, Point, ProposalId, StageId, Tick, VersionId, Weight};
+
+impl<'s> World<'s> {
+    /// What this is a run of.
+
+    pub fn scenario(&self) -> &'s Scenario {
+        self.run.day_zero
+    }
+
+    /// The version of the rules that is in force.
+    pub fn rules(&self) -> &'s Scenario {
+        self.run.in_force
+    }
+
+    /// The number of that version.
+    pub fn version(&self) -> VersionId {
+        self.run.version
+    }
+
+    /// The route of a proposal: that of the version under which it entered, or was restarted.
+    #[inline]
+    pub fn route_of(&self, proposal: ProposalId) -> &'s Route {
+        self.decisions.route_of(&self.run, proposal)
+    }
+
+    /// The row of [`Seats`] for a stage of a proposal's route.
+    pub fn stage_row_of(&self, proposal: ProposalId, stage: StageId) -> usize {
+        self.decisions.stage_row_of(&self.bodies, proposal, stage)
+    }
+
+    /// The number of this replicate.
+    pub fn replicate(&self) -> u64 {
+        self.run.replicate
+    }
+
+    /// The tick that runs now; between two steps, the next one.
+    pub fn now(&self) -> Tick {
+        self.run.now
+    }
+
+    /// What the organisation is doing, a point in issue space.
+    pub fn course(&self) -> &Point {
+        self.work.position.course()
+    }
+
+    /// What its constituents need, a point in issue space.
+    pub fn purpose(&self) -> &Point {
+        self.work.position.purpose()
+    }
+
+    /// Parties by [`folkmoot_base::units::PartyId`].
+    pub fn parties(&self) -> &MemberTable {
+        &self.members.table
+    }
+
+    /// What parties want the course to be.
+    pub fn ideals(&self) -> &Ideals {
+        &self.members.ideal_points
+    }
+
+    /// Who sits where, with what weight.
+    pub fn seats(&self) -> &Seats {
+        &self.bodies.seats
+    }
+
+    /// Everything submitted so far, by [`ProposalId`].
+    pub fn proposals(&self) -> &Proposals {
+        &self.decisions.proposals
+    }
+
+    /// The kind of decision that a proposal asks for.
+    pub fn kind_of(&self, proposal: ProposalId) -> KindId {
+        self.decisions.kind_of(&self.run, proposal)
+    }
+
+    /// Proposals in their route.
+    pub fn n_open(&self) -> usize {
+        self.decisions.open_proposals.open().len()
+    }
+
+    /// Pairs of a party that is there and an open proposal, summed over the days so far: the work that there was to do.
+    pub fn pairs(&self) -> u64 {
+        self.run.n_pairs
+    }
+
+    /// Cells by [`folkmoot_base::units::CellId`].
+    pub fn teams(&self) -> &[CellState] {
+        &self.work.cells
+    }
+
+    /// The money.
+    pub fn treasury(&self) -> &Treasury {
+        &self.finance.treasury
+    }
+
+    /// What happened in the current tick so far.
+    pub fn events(&self) -> &[Event] {
+        &self.events
+    }
+
+    /// The adversary's books; with the funds and the supply also where nobody attacks.
+    pub fn ledger(&self) -> Ledger {
+        self.attack.ledger()
+    }
+
+    /// What it costs to make an insider of a party.
+    pub fn price_of_insider(&self, party: PartyId) -> Money {
+        self.attack.price_of_insider(&self.run, &self.members, party)
+    }
+
+    /// What the market asks for so many tokens: the mean of the prices before and after.
+    pub fn price_of_tokens(&self, tokens: Weight) -> Money {
+        self.attack.price_of_tokens(&self.run, tokens)
+    }
+
+    /// Between two steps: the first tick in which the adversary may take, pay or get back anything. `None` once its books are closed,
+    /// and all money has been paid in.
+    pub fn next_scheme(&self) -> Option<Tick> {
+        self.attack.next_scheme(&self.run, &self.members, &self.bodies, &self.finance)
+    }
+
+    /// When the next theft that is still hidden comes out, unless a confession, an audit or a check finds it sooner; `None` if none does in this run.
+    pub fn next_discovery(&self) -> Option<Tick> {
+        self.attack.next_discovery(&self.run)
+    }
+
+    /// Returns whether locked stages stop some proposals, and whether they stop all for good. Only sources that still have a proposer
+    /// count.
+    pub fn locked(&self) -> (bool, bool) {
+        self.bodies.locked(&self.run, &self.members)
+    }
+
+    /// What the stages came to that ended in the current tick, in the order of their events.
+    pub fn closings(&self) -> &[Closing] {
+        self.decisions.closings()
+    }
+
+    /// Between two ticks: proposals that a stage has not let in, because it was full or their period has not begun.
+    pub fn queued(&self) -> impl Iterator<Item = (ProposalId, StageId)> {
+        self.decisions.queued(&self.run)
+    }
+
+    /// Returns the changes that are in force.
+    pub fn changes_in_force(&self) -> ChangeSet {
+        self.evolution.changes_in_force()
+    }
+
+    /// Returns whether a member's arrears keep it inactive in a body.
+    #[doc(hidden)]
+    pub fn is_overdue(&self, party: PartyId, body: BodyId) -> bool {
+        self.members.is_overdue(&self.run, party, body)
+    }
+
+    /// Returns the members who are suspended now.
+    pub fn suspended_members(&self) -> impl Iterator<Item = PartyId> + '_ {
+        self.members.suspended_members()
+    }
+
+    /// Returns whether a member works for the adversary, or has been found to have stolen. Hidden from agents.
+    pub fn is_guilty(&self, party: PartyId) -> bool {
+        self.members.is_guilty(&self.attack, party)
+    }
+
+    /// How much would be lost if a funder left, by row of [`crate::world::Treasury::funders`], 0 to 1: on every day where somebody leans towards
+    /// funders, else on reporting dates.
+    pub fn dependency(&self) -> &[f64] {
+        self.attitudes.dependency()
+    }
+
+    /// Returns the morning on which a party joined.
+    pub fn joined_at(&self, party: PartyId) -> Tick {
+        self.members.joined_at(party)
+    }
+
+    /// Returns the members of a group who are there now.
+    pub fn members_of(&self, group: GroupId) -> impl Iterator<Item = PartyId> + Clone + '_ {
+        self.members.members_of(&self.run, group)
+    }
+
+    /// The optional mechanisms that the scenario uses.
+    pub(crate) fn features(&self) -> Features {
+        self.run.features
+    }
+
+    /// Returns whether a meeting may fall on this day.
+    pub(crate) fn may_hold_meeting(&self) -> bool {
+        self.attention.may_hold_meeting(&self.run)
+    }
+
+    /// Returns whether an objection or an audit waits for a body, or an item that came by this tick and has not been taken up.
+    pub(crate) fn has_business(&self, body: BodyId, notified_by: Tick) -> bool {
+        self.attention.has_business(&self.decisions, body, notified_by)
+    }
+
+    /// Returns the open proposal at this position, if there is one.
+    pub(crate) fn open_proposal_at(&self, position: usize) -> Option<Slot> {
+        self.decisions.open_proposal_at(position)
+    }
+
+    /// Returns whether a body has let a proposal pass today.
+    pub(crate) fn has_passed_proposals(&self) -> bool {
+        self.attitudes.has_passed_proposals()
+    }
+
+    /// Returns the proposals that a funding round or a joint ballot decided in the last tick, each with every group without whose
+    /// ballots it would have been decided the other way.
+    pub(crate) fn joint_swings(&self) -> &[(GroupId, ProposalId)] {
+        self.decisions.joint_swings(&self.run)
+    }
+
+    /// For each of [`World::closings`], the worth of the draft that was decided on: it may have been revised since.
+    pub(crate) fn closing_worths(&self) -> &[f64] {
+        self.decisions.closing_worths()
+    }
+
+    /// Returns whether any source has an idea in this tick.
+    pub(crate) fn has_due_ideas(&self) -> bool {
+        self.decisions.has_due_ideas(&self.run)
+    }
+
+    /// Returns who has finished reading what today and may act, and the objections that are judged today.
+    pub(crate) fn due_to_act(&self) -> (&[(PartyId, Slot)], &[Hearing]) {
+        (&self.attention.finished_reads, self.decisions.hearings())
+    }
+
+    /// Returns whether honest members may bring forward a proposal of this kind today.
+    pub(crate) fn may_submit(&self, kind: KindId) -> bool {
+        self.attitudes.accepts_submissions(&self.members) && self.members.has_token_backing(&self.run, kind, false)
+    }
+
+    /// Returns what each vote of an elector weighs in a regular election.
+    pub(crate) fn elector_weights<'w>(&'w self, election: &Election) -> impl Fn(PartyId) -> u64 + use<'w, 's> {
+        self.members.weigh_electors(
+            &self.run,
+            election.weight,
+            self.bodies.seats.members(election.by).filter(|party| self.members.table.active()[party.idx()]),
+        )
+    }
+
+    /// Returns whether a member is not guilty, and its open case or today's dismissal rests on no true complaint. Hidden from agents.
+    pub(crate) fn is_innocent(&self, party: PartyId) -> bool {
+        self.members.is_innocent(&self.attack, party)
+    }
+
+    /// Returns each party's delegate for a kind of decision; empty if that kind has no delegation.
+    pub(crate) fn delegates(&self, kind: KindId) -> &[Option<PartyId>] {
+        self.bodies.delegates(kind)
+    }
+
+    /// Returns whether a pledge without tranches may be due: on the first day, or from a funder who joins later.
+    pub(crate) fn may_receive_pledges(&self) -> bool {
+        self.members.may_receive_pledges(&self.run)
+    }
+
+    /// Whether anything happened since parties last thought about protesting.
+    pub(crate) fn should_consider_protest(&self) -> bool {
+        self.attitudes.should_consider_protest()
+    }
+
+    /// A body whose electors are asked today whether they want another; `None` if this one's are not.
+    pub(crate) fn due_recall_vote(&self, body: usize) -> Option<(BodyId, &'s Election)> {
+        self.bodies.due_recall_vote(&self.run, body)
+    }
+
+    /// Returns the dues that the members of a group have paid so far, those who have left included.
+    pub(crate) fn dues_paid_by(&self, group: GroupId) -> Money {
+        self.finance.dues_paid_by(&self.run, group)
+    }
+
+    /// Returns the uncommitted money that ordinary requests can use: all but the reserve.
+    pub(crate) fn spendable_money(&self) -> Money {
+        self.finance.spendable_money(&self.run)
+    }
+
+    /// Returns the next payment of income and of dues, and all further tranches of the funders who would pay one today, in major units.
+    pub(crate) fn expected_payments(&self) -> f64 {
+        self.finance.expected_payments(&self.run, &self.members, &self.attitudes)
+    }
+
+    /// Returns the outlook until the end of the run; `None` if there is no funder, or the one with the largest pledge has left.
+    pub(crate) fn funding_outlook(&self) -> Option<FundingOutlook> {
+        self.finance.funding_outlook(&self.run, &self.members)
+    }
+}

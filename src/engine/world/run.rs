@@ -1,0 +1,102 @@
+//! What every part reads: the rules, the clock and the random numbers.
+
+use crate::scenario::{Change, ChangeSet, Scenario};
+use crate::world::Features;
+use folkmoot_base::dice::{Dice, Key, Purpose};
+use folkmoot_base::math;
+use folkmoot_base::units::{CellId, ChangeId, GroupId, PartyId, Tick, VersionId};
+use folkmoot_base::written::Length;
+
+/// One replicate of a scenario, and how far it has come.
+pub(super) struct Run<'s> {
+    /// What is run: the rules of the first day, with all their later versions.
+    pub day_zero: &'s Scenario,
+    /// The version of the rules that is in force.
+    pub in_force: &'s Scenario,
+    /// The number of that version.
+    pub version: VersionId,
+    /// Whether rules or members can change.
+    pub evolves: bool,
+    pub features: Features,
+    pub days_per_tick: f64,
+    /// Rows of the table of members, those kept for newcomers included.
+    pub n_rows: usize,
+    pub replicate: u64,
+    pub rng: Dice,
+    pub now: Tick,
+    /// Pairs of a member and an open proposal, summed over the ticks so far.
+    pub n_pairs: u64,
+}
+
+/// The replicate whose people everybody gets where people are fixed: one that no run has.
+const FIXED_REPLICATE: u64 = u64::MAX;
+
+impl<'s> Run<'s> {
+    /// A replicate before its first tick.
+    pub fn new(scenario: &'s Scenario, replicate: u64) -> Run<'s> {
+        Run {
+            day_zero: scenario,
+            in_force: scenario,
+            version: VersionId(0),
+            evolves: scenario.evolves(),
+            features: Features::of(scenario),
+            days_per_tick: scenario.clock.days_per_tick(),
+            n_rows: scenario.groups.iter().map(|group| group.n_rows() as usize).sum(),
+            replicate,
+            rng: Dice::new(scenario.seed, replicate),
+            now: Tick(0),
+            n_pairs: 0,
+        }
+    }
+
+    /// Returns the random numbers from which the members are drawn.
+    pub fn people_rng(&self) -> Dice {
+        if self.day_zero.people_fixed { Dice::new(self.day_zero.seed, FIXED_REPLICATE) } else { self.rng.clone() }
+    }
+
+    /// Returns more proposals than will come in all but one run of a million, so that a run need not grow its tables.
+    pub fn most_proposals(&self) -> usize {
+        let scenario = self.day_zero;
+        let rates = scenario.all_versions().map(|(.., rules)| rules.sources.iter().map(|source| source.per_day).sum::<f64>());
+        let expected = rates.fold(0.0, f64::max) * scenario.clock.days(scenario.horizon);
+        (expected + 6.0 * math::sqrt(expected) + 16.0) as usize
+    }
+
+    pub(super) fn all_changes(&self) -> impl Iterator<Item = (ChangeId, &'s Change)> + use<'s> {
+        self.day_zero.changes.iter().enumerate().map(|(at, change)| (ChangeId::at(at), change))
+    }
+
+    pub(super) fn version_with(&self, in_force: ChangeSet) -> VersionId {
+        self.day_zero.version_under(in_force).expect("every set of changes that `after` allows has a version")
+    }
+
+    /// Puts a version of the rules in force, and returns whether it is another.
+    pub(super) fn put_in_force(&mut self, version: VersionId) -> bool {
+        self.in_force = self.day_zero.version(version);
+        std::mem::replace(&mut self.version, version) != version
+    }
+
+    pub(super) fn cell_of(&self, group: GroupId) -> Option<CellId> {
+        self.day_zero.cells.iter().position(|cell| cell.group == group).map(CellId::at)
+    }
+
+    /// Whether something that recurs from the start at this interval is due today.
+    pub(super) fn is_due(&self, every: Length) -> bool {
+        self.now.0.is_multiple_of(every.ticks(self.in_force.clock).0.max(1))
+    }
+
+    /// Draws lots: a function that puts the parties in a random order, at the cost of one random number.
+    pub(super) fn draw_lots(&self, purpose: Purpose, subject: Key) -> impl Fn(PartyId) -> Key + Copy + use<'s> {
+        let (scenario, lot) = (self.in_force, Key(self.rng.uniform(purpose, subject, Key::NONE, 0).to_bits()));
+        move |party| {
+            let group = &scenario.groups[scenario.group_of(party)];
+            lot.nth(group.key.0).nth(group.place_of(party).into())
+        }
+    }
+
+    /// Ends a tick that had so many pairs of a member and an open proposal.
+    pub(super) fn advance_clock(&mut self, n_pairs: u64) {
+        self.n_pairs += n_pairs;
+        self.now.0 += 1;
+    }
+}
