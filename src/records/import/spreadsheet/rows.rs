@@ -32,6 +32,9 @@ const NO_NAMES: [&str; 15] = [
 /// What the column `on_behalf_of` has for a voter's own ballot.
 const ONESELF: [&str; 8] = ["", "-", "self", "myself", "own", "none", "n/a", "na"];
 
+/// Columns that are compared to tell two rows apart. In JSON, every row may bring a column of its own.
+const MAX_TELLING: usize = 200;
+
 pub fn is_among(words: &[&str], text: &str) -> bool {
     words.iter().any(|word| word.eq_ignore_ascii_case(text))
 }
@@ -70,6 +73,8 @@ impl<'t> RowReader<'t> {
             personal: personal.first().map(|at| table.columns[*at].clone()),
         });
         let has_people = !proxies.is_empty() || !personal.is_empty() && columns.time.is_some();
+        let mut telling = if has_people { [proxies, personal].concat() } else { unread.to_vec() };
+        telling.truncate(MAX_TELLING);
         RowReader {
             proposal: IdReader::new(&columns.proposal, Role::Proposal, table),
             voter,
@@ -79,7 +84,7 @@ impl<'t> RowReader<'t> {
             time: position(table, &columns.time),
             time_of_day: position(table, &columns.time_of_day),
             on_behalf_of,
-            telling: if has_people { [proxies, personal].concat() } else { unread.to_vec() },
+            telling,
         }
     }
 

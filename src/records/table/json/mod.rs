@@ -179,6 +179,9 @@ fn collect_list<'t>(mut items: Vec<&'t RawValue>, depth: usize, tables: &mut Vec
     };
     items.retain(|item| item.get() != "null");
     if items.first().is_some_and(is_page) {
+        // A table takes far more memory than an empty page takes bytes.
+        let is_empty = |page: &RawValue| page.get().bytes().all(|byte| b"[]{}, \t\r\n".contains(&byte));
+        items.dedup_by(|page, _| is_empty(page));
         items.into_iter().for_each(|page| collect(page, depth + 1, tables));
     } else if items.iter().all(|item| is_object(item)) {
         tables.push(Rows { objects: items.into_iter().map(|item| (None, item)).collect(), ..Rows::default() });
