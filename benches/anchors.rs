@@ -4,7 +4,7 @@
 //! cargo bench --bench anchors
 //! ```
 //!
-//! It prints the table that stands in the documentation of `folkmoot::validate`.
+//! It prints the table that stands in `docs/validation.md`.
 
 use published::{STUDIES, Standing};
 

@@ -3,77 +3,7 @@
 //! Used after runs, never inside one. Functions are pure, sum in the given order and use the project's own maths, so the same
 //! runs give the same bytes on every machine. What a sample cannot estimate is `None`, never 0.
 //!
-//! # Coverage
-//!
-//! How often 95 % intervals hold the long-run value, as `cargo bench --bench coverage -- --seeds 200` finds it: the same small
-//! study under 200 seeds. In one world each setting has 50 runs; there are 20 listed worlds or 40 sampled ones, 80 sampled levers,
-//! 20 walks, 32 samples, and 200 points to find a box in.
-//!
-//! ```text
-//! study                     interval of                                           n  held, %      promised
-//! one world                 mean of decisions_per_month                         200   94.5 ± 1.6  about 95
-//! one world                 median of governance_hours_per_decision             200   96.0 ± 1.4  at least 95
-//! one world                 difference of delay_median_days                     200   97.0 ± 1.2  about 95
-//! one world                 mean of captured                                    200   95.5 ± 1.5  about 95
-//! one world                 difference of captured                              200   99.0 ± 0.7  about 95
-//! listed worlds             mean of decisions_per_month                         200   98.5 ± 0.9  at least 95
-//! listed worlds             difference of governance_hours_per_decision         200   98.5 ± 0.9  at least 95
-//! listed worlds             difference of decisions_per_month                   200   98.5 ± 0.9  fewer
-//! listed worlds             mean of captured                                    200   94.5 ± 1.6  at least 95
-//! listed worlds             mean of captured_by_drain                           200   94.5 ± 1.6  at least 95
-//! listed worlds             difference of captured_by_drain                     190  100.0 ± 0.0  at least 95
-//! random worlds             mean of decisions_per_month                         200   92.5 ± 1.9  about 95
-//! random worlds             difference of governance_hours_per_decision         200   94.5 ± 1.6  about 95
-//! random worlds             difference of decisions_per_month                   200   89.0 ± 2.2  fewer
-//! random worlds             mean of captured                                    200   98.0 ± 1.0  about 95
-//! random worlds             mean of captured_by_drain                           200   98.0 ± 1.0  about 95
-//! random worlds             difference of captured_by_drain                     200   96.5 ± 1.3  at least 95
-//! latin hypercube of worlds mean of decisions_per_month                         200   96.5 ± 1.3  at least 95
-//! latin hypercube of worlds difference of governance_hours_per_decision         200   97.5 ± 1.1  at least 95
-//! latin hypercube of worlds difference of decisions_per_month                   200   92.0 ± 1.9  fewer
-//! latin hypercube of worlds mean of captured                                    200   99.0 ± 0.7  at least 95
-//! latin hypercube of worlds mean of captured_by_drain                           200   99.0 ± 0.7  at least 95
-//! latin hypercube of worlds difference of captured_by_drain                     200   99.0 ± 0.7  at least 95
-//! random levers             mean of decisions_per_month                         200   96.5 ± 1.3  about 95
-//! random levers             difference of governance_hours_per_decision         200   95.0 ± 1.5  about 95
-//! random levers             difference of decisions_per_month                   200   98.5 ± 0.9  fewer
-//! random levers             mean of captured                                    200   93.5 ± 1.7  about 95
-//! random levers             mean of captured_by_drain                           200   93.5 ± 1.7  about 95
-//! random levers             difference of captured_by_drain                     200   96.5 ± 1.3  at least 95
-//! latin hypercube of levers mean of decisions_per_month                         200   97.5 ± 1.1  at least 95
-//! latin hypercube of levers difference of governance_hours_per_decision         200   95.5 ± 1.5  at least 95
-//! latin hypercube of levers difference of decisions_per_month                   200   97.0 ± 1.2  fewer
-//! latin hypercube of levers mean of captured                                    200   96.5 ± 1.3  at least 95
-//! latin hypercube of levers mean of captured_by_drain                           200   96.5 ± 1.3  at least 95
-//! latin hypercube of levers difference of captured_by_drain                     200   98.0 ± 1.0  at least 95
-//! levers and worlds         mean of decisions_per_month                         200   96.5 ± 1.3  about 95
-//! levers and worlds         difference of governance_hours_per_decision         200   96.5 ± 1.3  at least 95
-//! levers and worlds         mean of captured                                    198   94.9 ± 1.6  at least 95
-//! equal settings            none excluded by delay_median_days                  200   98.5 ± 0.9  at least 95
-//! levers that interact      difference of equal rules                           200   97.0 ± 1.2  about 95
-//! inputs without influence  none of five told from chance                       200   94.0 ± 1.7  at least 95
-//! morris                    mu_star of core.context, 0.08                       200   94.0 ± 1.7  about 95
-//! morris                    mu_star of playbooks.work.arrivals, 3.19            200   95.5 ± 1.5  about 95
-//! morris                    mu_star of research.work.arrivals, 1.59             200   91.5 ± 2.0  about 95
-//! morris                    sigma of core.context, 0.17                         200   75.5 ± 3.0  fewer
-//! morris                    sigma of playbooks.work.arrivals, 1.03              200   87.5 ± 2.3  fewer
-//! morris                    sigma of research.work.arrivals, 0.72               200   87.0 ± 2.4  fewer
-//! saltelli                  total_order of core.context, 0.00                   200   93.5 ± 1.7  at least 95
-//! saltelli                  total_order of playbooks.work.arrivals, 0.46        200   99.5 ± 0.5  at least 95
-//! saltelli                  total_order of research.work.arrivals, 0.13         200   97.5 ± 1.1  at least 95
-//! saltelli                  first_order of core.context, 0.00                   200   89.5 ± 2.2  fewer
-//! saltelli                  first_order of playbooks.work.arrivals, 0.44        200   95.0 ± 1.5  fewer
-//! saltelli                  first_order of research.work.arrivals, 0.13         200   98.0 ± 1.0  fewer
-//! boxes                     density by captured_by_drain, held back             147   97.3 ± 1.3  about 95
-//! ```
-//!
-//! Above 95: evenly spread worlds and levers are treated as random draws, and two runs per listed world say little about its
-//! noise. Below: Student's interval for the mean of skewed values (most alike, a few far off), and estimates of the spread of
-//! few elementary effects or of a near-zero effect.
-//!
-//! No method knows of what no run has seen (Bahadur and Savage, "The Nonexistence of Certain Statistical Procedures in Nonparametric
-//! Problems", 1956). Of two settings with one mean, of which one loses seldom but much, the other is taken for worse in two of three tables
-//! with 20 runs, and in one of ten with 200.
+//! `docs/validation.md` says how often the intervals contain the long-run value.
 
 mod crossed_design;
 mod holm;

@@ -1,4 +1,4 @@
-//! The simulation loop. State changes only here, tick by tick.
+//! The simulation loop, which advances the world tick by tick.
 //!
 #![doc = include_str!("description/schedule.md")]
 

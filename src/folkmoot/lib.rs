@@ -21,7 +21,7 @@
 //! # Modules
 //!
 //! Modules in reading order. Each opens with its purpose and what it must never do. They are split into crates under `src`, so
-//! that none can use a higher layer: see `docs/architecture.md`.
+//! that none can use a higher layer: see `docs/architecture.md`, which also lists the invariants.
 //!
 //! | module | what it is |
 //! |---|---|
@@ -59,21 +59,6 @@
 //! | [`report`] | the result of each command, typed and serialisable |
 //! | [`cli`] | the command line, one module per command |
 //! | [`guide`] | pointers to the manual in `docs/`, and scripts that read result tables |
-//!
-//! # Invariants
-//!
-//! 1. `rules` use no simulation state (the compiler enforces this), random numbers or I/O.
-//! 2. Only `world` writes the state.
-//! 3. `agents` get a [`world::View`], which hides true values and rule names.
-//! 4. Observing more or less changes no run.
-//! 5. Nothing in a run depends on clock, thread, environment, hash order or platform maths.
-//! 6. [`engine::Simulation::step`] does not allocate once its buffers have grown.
-//! 7. Money and voting weight are never floats; thresholds are compared exactly.
-//! 8. Published metrics keep their ids and order; events and the purposes of random numbers are only appended.
-//! 9. Conservation is checked after every tick, in release too.
-//! 10. What is undefined is `None`: an empty cell, never 0.
-//!
-//! Each of these has a guard in `tests/it` or in `.clippy.toml` that fails when it is broken.
 
 pub use folkmoot_base::{dice, math, power, stats, text, units};
 pub use folkmoot_model::{agents, attack, behaviour, control, drafting, engine, odd};

@@ -1,6 +1,6 @@
 //! Studies of many runs: experiments, their tables and plots, and their analysis.
 //!
-//! Modules in reading order; each sees only those before it.
+//! Modules in reading order.
 
 pub mod error;
 

@@ -7,29 +7,7 @@
 //!   file --read--> vectors --kind--> answer(inputs) --compare, tolerance--> passed | failed
 //! ```
 //!
-//! # Do people in the model behave like people?
-//!
-//! The table compares measurements of real organisations with shipped scenarios, as `cargo bench --bench anchors` prints it. A
-//! remark marks values off by more than a factor of two, and those that agree by calibration. The defaults of
-//! `vigilance.candour` and `adversary.discovery` refer to the two fraud figures, and the effect of stakes on attention was
-//! chosen with token-vote turnout in view, so those rows are not independent tests. Frauds here are inflated proposals; steady
-//! overcharging, as shipped in `partnership`, is rarely reported.
-//!
-//! | what | published | source | here | ratio | run | remark |
-//! |---|---|---|---|---|---|---|
-//! | turnout, token vote, less than 1 % of the money at stake | 5 % | four protocols, Falk and others 2024 | 5 % | 0.97 | `token_vote` `adversary=none`, 20 runs | put in: attention is set to it |
-//! | votes in favour, of those for and against | 89 % | Compound, Messias and others 2023 | 88 % | 0.99 | `token_vote` `adversary=none`, 20 runs |  |
-//! | proposals approved, of their own people | 92 % | five protocols 2024, second-hand | 97 % | 1.06 | `token_vote` `adversary=none`, 20 runs |  |
-//! | turnout, token vote, 5 % of the money at stake | 13 % | Compound, proposal 289, 2024 | 17 % | 1.30 | `token_vote` `adversary.plan.1.self_deal.diverted=100%`, 20 runs |  |
-//! | turnout, members' association, little at stake | 4 % | Nationwide 2024: less than that | 4 % | 1.08 | `parts/association`, 50 runs | put in: attention is set to it |
-//! | turnout, members' association, everything at stake | 63 % | Bradford & Bingley 1999 | 34 % | 0.55 | `parts/association`, 50 runs |  |
-//! | turnout, small body of peers | 77 % | Python's core developers 2019 to 2022 | 59 % | 0.76 | `all_honest`, 100 runs |  |
-//! | grants approved, of outsiders | 72 % | Optimism 2022 | 82 % | 1.14 | `parts/foundation` `bodies.board.meets.every=30 days`, 100 runs |  |
-//! | median time to decide, monthly committee | 20 days | EA Funds, year not given | 15 days | 0.75 | `parts/foundation` `bodies.board.meets.every=30 days`, 100 runs |  |
-//! | main funders of ten lost in three years, nobody dishonest | 2.7 | trade associations renew 90 % a year, Marketing General 2019 | 3.1 | 1.15 | `parts/foundation`, 100 runs |  |
-//! | stopped, of what objections have brought to a vote | 42 % | Swiss optional referendum 1874 to 2024 | 71 % | 1.69 | `mechanisms/veto_becomes_vote`, 1000 runs |  |
-//! | frauds found by a tip, of those found | 43 % | ACFE 2024 | 60 % | 1.40 | `partnership` `adversary.plan.0.self_deal.diverted=77%` `adversary.plan.0.self_deal.share_of_pool=0.5%`, 100 runs |  |
-//! | median time from the first theft until one is found | 365 days | ACFE 2024 (2020: 14 months) | 4 days | 0.01 | `partnership` `adversary.plan.0.self_deal.diverted=77%` `adversary.plan.0.self_deal.share_of_pool=0.5%`, 100 runs | whoever sees a theft here tells within days |
+//! `docs/validation.md` has the results, and compares the behaviour of simulated members with real organisations.
 
 mod accounts;
 mod behaviour;

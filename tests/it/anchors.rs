@@ -1,5 +1,5 @@
 //! People in the model behave like people: what shipped scenarios give is within a factor of two of what others measured, but for what the
-//! table in the documentation of `folkmoot::validate` marks.
+//! table in `docs/validation.md` marks.
 
 #[path = "../../benches/published/mod.rs"]
 mod published;
@@ -19,12 +19,8 @@ fn shipped_scenarios_come_near_to_what_was_measured() {
 
 #[test]
 fn the_documentation_has_every_row() {
-    let documentation = std::fs::read_to_string("src/validate/lib.rs").expect("sources are text");
+    let documentation = std::fs::read_to_string("docs/validation.md").expect("the page exists");
     for anchor in STUDIES.iter().flat_map(|study| study.anchors) {
-        assert!(
-            documentation.contains(&format!("//! {}", anchor.told())),
-            "`cargo bench --bench anchors` prints {}",
-            anchor.told()
-        );
+        assert!(documentation.contains(&anchor.told()), "`cargo bench --bench anchors` prints {}", anchor.told());
     }
 }

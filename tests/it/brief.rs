@@ -42,7 +42,7 @@ const PATRON: [&str; 4] = [
 /// A rule set that differs only in its name.
 const TWIN: [&str; 2] = ["--with", "Twin:title=\"Twin\""];
 
-const QUICK: [&str; 3] = ["--quick", "--trials", "20"];
+const QUICK: [&str; 3] = ["--quick", "--replicates", "20"];
 
 /// Runs `brief` on [`MEMBERS`] without a browser, and returns its output and the page, if it wrote one.
 fn brief(args: &[&[&str]]) -> (Output, String) {
@@ -101,7 +101,7 @@ fn the_recommendation_follows_the_priority_and_the_page_names_the_order_that_cha
 
 #[test]
 fn other_assumptions_are_judged_by_the_same_priority_and_one_that_removes_a_lead_is_named() {
-    let (json, _) = report(&[&PATRON, &["--trials", "20", "--priority", "speed"]]);
+    let (json, _) = report(&[&PATRON, &["--replicates", "20", "--priority", "speed"]]);
     let steps = items(&json["results"]["asked"]).iter().flat_map(|asked| items(&asked["steps"]));
     let winners: Vec<_> = steps.map(|step| (&step["best"], text(&step["decided_by"]))).collect();
     assert!(winners.len() > 20 && winners.iter().all(|(best, row)| **best == 1 && row.starts_with("delay_")), "{winners:?}");
@@ -113,7 +113,7 @@ fn other_assumptions_are_judged_by_the_same_priority_and_one_that_removes_a_lead
 #[test]
 fn an_assumption_gets_more_trials_only_while_its_verdict_is_open_whatever_the_threads() {
     let [one, two] =
-        ["1", "2"].map(|threads| report(&[&PATRON, &["--trials", "60", "--priority", "delivery", "--threads", threads]]).0);
+        ["1", "2"].map(|threads| report(&[&PATRON, &["--replicates", "60", "--priority", "delivery", "--threads", threads]]).0);
     assert_eq!(one["results"], two["results"]);
     let steps = || items(&one["results"]["asked"]).iter().flat_map(|asked| items(&asked["steps"]));
     let stopped_at_once: Vec<&Value> = steps().filter(|step| step["n"] == 20).collect();
@@ -128,7 +128,7 @@ fn an_assumption_that_reverses_the_recommendation_gets_all_trials() {
     let folder = tempfile::tempdir().expect("there is room");
     let scenarios = format!("'{0}/scenarios/partnership.toml' '{0}/scenarios/board_approval.toml'", env!("CARGO_MANIFEST_DIR"));
     let done = crate::help_examples::shell(
-        &format!("FOLKMOOT_BROWSER=none folkmoot brief {scenarios} --trials 160 --json"),
+        &format!("FOLKMOOT_BROWSER=none folkmoot brief {scenarios} --replicates 160 --json"),
         folder.path(),
     );
     let results = &serde_json::from_slice::<Value>(&done.stdout).expect("it prints JSON")["results"];
@@ -206,7 +206,7 @@ fn an_unknown_or_repeated_priority_is_refused_with_a_hint() {
 
 #[test]
 fn a_few_trials_are_too_few_to_tell() {
-    let (said, page) = written(&[&PATRON, &["--quick", "--trials", "19"]]);
+    let (said, page) = written(&[&PATRON, &["--quick", "--replicates", "19"]]);
     assert!(said.contains("too close to call") && said.contains("too few") && !page.contains(TICK), "{said}");
 }
 
@@ -239,7 +239,7 @@ fn the_flagship_names_the_funders_and_agrees_with_compare() {
         command.current_dir(&folder).arg(verb).args(&files).args(args).arg("--json").env("FOLKMOOT_BROWSER", "none");
         serde_json::from_slice::<Value>(&command.output().expect("the program starts").stdout).expect("it prints JSON")
     };
-    let (brief, compared) = (json("brief", &["--quick", "--trials", "4"]), json("compare", &["--replicates", "4"]));
+    let (brief, compared) = (json("brief", &["--quick", "--replicates", "4"]), json("compare", &["--replicates", "4"]));
     let mean = |id: &str, side: &str| compared["pairs"][0]["metrics"][id][side].as_f64().expect("a mean");
     for id in ["delay_median_days", "delay_p90_days", "team_autonomy_share"] {
         let row = items(&brief["rows"]).iter().find(|row| row["id"] == id).expect("a row");
@@ -262,7 +262,7 @@ fn rules_that_differ_are_never_told_as_the_same() {
     ];
     for (edit, told) in cases {
         let with = format!("Other:decisions.operational.route.vote.{edit}");
-        let (_, page) = written(&[&["--with", &with, "--quick", "--trials", "2"]]);
+        let (_, page) = written(&[&["--with", &with, "--quick", "--replicates", "2"]]);
         assert!(page.contains(told) && !page.contains("The same rules"), "{edit}: {told}");
     }
 }
@@ -270,9 +270,9 @@ fn rules_that_differ_are_never_told_as_the_same() {
 #[test]
 fn the_page_asks_nobody_and_runs_nothing() {
     let with = ["--with", "<script>alert(1)</script>:decisions.operational.route.vote.vote.period=\"2 days\""];
-    let (_, page) = written(&[&with, &["--quick", "--trials", "30"]]);
+    let (_, page) = written(&[&with, &["--quick", "--replicates", "30"]]);
     assert!(page.contains("&#60;script&#62;alert(1)&#60;/script&#62;"), "the name stands there as it was typed");
     assert!(!page.contains("<script") && !page.contains("http") && page.len() < 1_000_000);
-    let (_, one) = written(&[&with, &["--quick", "--trials", "30", "--threads", "1"]]);
+    let (_, one) = written(&[&with, &["--quick", "--replicates", "30", "--threads", "1"]]);
     assert!(page == one, "threads change nothing");
 }

@@ -27,7 +27,7 @@ fn with_browsers(browsers: &[(&str, &str)]) -> Place {
 
 fn command(place: &Place, variables: &[(&str, &str)]) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_folkmoot"));
-    command.args(["brief", "small.toml", "--with", "Twin:title=\"Twin\"", "--quick", "--trials", "2", "--out", OUT]);
+    command.args(["brief", "small.toml", "--with", "Twin:title=\"Twin\"", "--quick", "--replicates", "2", "--out", OUT]);
     command.current_dir(place.path("")).env_clear().env("PATH", place.path("bin")).envs(variables.iter().copied());
     command.stdout(Stdio::null()).stderr(Stdio::piped());
     command

@@ -159,7 +159,7 @@ fn compare_and_brief_follow_proposals_through_a_stage_that_a_change_adds() {
     let lax = ["s.toml", "--with", "lax:changes.strict=none"];
     let compared = folkmoot(folder.path(), &[&["compare", "--replicates", "3"], &lax[..]].concat());
     assert!(compared.contains("stage audit"), "{compared}");
-    folkmoot(folder.path(), &[&["brief", "--quick", "--trials", "3"], &lax[..]].concat());
+    folkmoot(folder.path(), &[&["brief", "--quick", "--replicates", "3"], &lax[..]].concat());
     let page = fs::read_to_string(folder.path().join("output/brief/brief.html")).expect("a page");
     assert!(page.contains("How the organisation changes") && page.contains("not in these rules"));
 }

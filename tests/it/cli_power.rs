@@ -127,7 +127,7 @@ fn a_table_of_shareholders_is_read() {
     let place = Place::new();
     place.write("shares.csv", "name,weight\nAcme,50\n\"Beta, Inc\",49\nGamma,1\n");
     place.says(
-        &["--file", "shares.csv", "--quota", "> 50%"],
+        &["--table", "shares.csv", "--quota", "> 50%"],
         &expect![[r#"
             carried by 51 or more of 100 votes
 
@@ -275,7 +275,7 @@ fn what_makes_no_game_is_refused() {
     place.refuses(
         &["--quota", "1"],
         &expect![[r#"
-        error: expected `--weights`, `--file` or a scenario, found neither
+        error: expected `--weights`, `--table` or a scenario, found neither
           --> the command line
         hint: `folkmoot power --weights 5,4,3 --quota 8`, or `folkmoot power partnership.toml`
     "#]],
@@ -368,7 +368,7 @@ fn names_that_do_not_fit_the_seats_are_refused() {
 fn a_table_that_does_not_fit_is_refused_with_its_line() {
     let place = Place::new();
     place.refuses(
-        &["--file", "none.csv", "--quota", "5"],
+        &["--table", "none.csv", "--quota", "5"],
         &expect![[r#"
             error: expected a file, found nothing of this name
             --> none.csv
@@ -377,7 +377,7 @@ fn a_table_that_does_not_fit_is_refused_with_its_line() {
     );
     place.write("shares.csv", "name,age\nAcme,5\n");
     place.refuses(
-        &["--file", "shares.csv", "--quota", "5"],
+        &["--table", "shares.csv", "--quota", "5"],
         &expect![[r#"
             error: expected a column `tokens` or `weight`, found the columns `name,age`
               --> shares.csv
@@ -386,7 +386,7 @@ fn a_table_that_does_not_fit_is_refused_with_its_line() {
     );
     place.write("shares.csv", "name,weight\nAcme,5\nBeta,x\n");
     place.refuses(
-        &["--file", "shares.csv", "--quota", "5"],
+        &["--table", "shares.csv", "--quota", "5"],
         &expect![[r#"
             error: expected a number of at least 0, found `x`
              --> shares.csv:3:6
@@ -398,7 +398,7 @@ fn a_table_that_does_not_fit_is_refused_with_its_line() {
     );
     place.write("shares.csv", "name,weight\n");
     place.refuses(
-        &["--file", "shares.csv", "--quota", "5"],
+        &["--table", "shares.csv", "--quota", "5"],
         &expect![[r#"
             error: expected at least one seat, found no rows below the header
               --> shares.csv

@@ -230,7 +230,7 @@ fn a_spoilt_folder_is_told_or_refused_and_never_read_in_silence() {
     whole.insert("manifest.json".to_owned(), read(&place, "swept/manifest.json").into_bytes());
     let id = read(&place, "swept/runs.csv").lines().nth(5).map(|row| row[..16].to_owned()).expect("a row");
     let verbs: [&[&str]; 7] = [
-        &["summarize", "spoilt", "--metric", "all"],
+        &["summarize", "spoilt", "--metrics", "all"],
         &["summarize", "spoilt", "--json"],
         &["plot", "spoilt", "--kind", "intervals,time", "--json"],
         &["discover", "spoilt", "--where", "decisions_per_month > 4"],
@@ -374,7 +374,7 @@ fn tables_in_a_folder_of_their_own_are_replaced_and_changes_to_them_kept() {
     let place = Place::new();
     let small = read(&place, "small.toml");
     write(&place, "small.toml", &small.replace("\"90 days\"", "\"30 days\""));
-    let sensitivity = ["sensitivity", "small.toml", "--replicates", "1", "--metric", "exits", "--out", "tornado"];
+    let sensitivity = ["sensitivity", "small.toml", "--replicates", "1", "--metrics", "exits", "--out", "tornado"];
     for (args, force, file) in [
         (&COMPARE[..], &["--force"][..], "compared/contrasts"),
         (&["power", "small.toml", "--out", "power"], &["--force"], "power/power"),

@@ -1,6 +1,6 @@
 //! The examples of every `--help` page work as written: in a shell, in order, starting in an empty folder.
 //!
-//! An example is a line under `Examples:` or `Start here:`. Two or more spaces separate the command from its description, and a backslash
+//! An example is a line under `Examples:`. Two or more spaces separate the command from its description, and a backslash
 //! continues it on the next line. It must exit with 0 unless its description starts with `exit code N`.
 //!
 //! `FOLKMOOT_PROGRAM` names another build to test, such as `target/release/folkmoot`.
@@ -47,7 +47,7 @@ pub fn shell(line: &str, folder: &Path) -> Output {
 /// Extracts the commands of a page with their expected exit codes.
 fn examples(page: &str) -> Vec<(String, i32)> {
     let help = String::from_utf8(shell(&format!("folkmoot {page} --help"), Path::new(".")).stdout).expect("help is text");
-    let block = help.lines().skip_while(|line| !["Examples:", "Start here:"].contains(line)).skip(1);
+    let block = help.lines().skip_while(|line| *line != "Examples:").skip(1);
     let mut lines = block.take_while(|line| !line.is_empty());
     let mut found = Vec::new();
     while let Some(line) = lines.next() {
@@ -89,7 +89,7 @@ fn run_examples(is_chosen: fn(&str, &str) -> bool) {
 #[test]
 #[cfg_attr(not(feature = "plots"), ignore = "some examples draw plots")]
 fn the_quick_help_examples_work_in_an_empty_folder() {
-    run_examples(|page, command| !SLOW.contains(&page) && !command.contains("--dead"));
+    run_examples(|page, command| !SLOW.contains(&page) && !command.contains("--unused"));
 }
 
 #[test]

@@ -189,7 +189,8 @@ fn the_insider_is_whoever_holds_the_office_or_only_its_first_holder() {
 #[test]
 fn stress_finds_the_treasurer_of_an_association_without_pledges() {
     for funding in [&[][..], &[NO_DUES, INCOME]] {
-        let (code, told) = folkmoot("stress", funding, &["--runs", "100", "--replicates", "10", "--no-changes", "--json"]);
+        let (code, told) =
+            folkmoot("stress", funding, &["--search-runs", "100", "--replicates", "10", "--no-mitigations", "--json"]);
         assert!(code == 0 && told.contains(r#""office":"treasurer""#) && told.contains(r#""funds":14400"#), "{told}");
     }
 }
@@ -274,7 +275,7 @@ fn a_brief_names_the_dues_and_no_funders_or_teams() {
     std::fs::write(place.path("club.toml"), text.replace("meets =", &format!("{removal}\nmeets =")))
         .expect("the folder is writable");
     let line =
-        "FOLKMOOT_BROWSER=none folkmoot brief club.toml --with b:bodies.treasurer.elected.terms=none --trials 4 --out page";
+        "FOLKMOOT_BROWSER=none folkmoot brief club.toml --with b:bodies.treasurer.elected.terms=none --replicates 4 --out page";
     let done = crate::help_examples::shell(line, &place.path(""));
     let page = std::fs::read_to_string(place.path("page/brief.html")).unwrap_or_else(|_| panic!("{}", stderr(&done)));
     assert!(page.contains("Dues bring") && page.contains("voted off the members or the treasurer"), "{page}");

@@ -178,7 +178,7 @@ mod slow {
             let (name, folder) = (&entry.name, folder.path());
             succeed(&format!("folkmoot new {name} && folkmoot run {name}.toml --replicates 4 --plots svg"), folder);
             assert!(succeed(&format!("folkmoot explain {name}.toml"), folder).lines().count() > 10, "{name}");
-            succeed(&format!("folkmoot stress {name}.toml --runs 100 --no-changes --plots none"), folder);
+            succeed(&format!("folkmoot stress {name}.toml --search-runs 100 --no-mitigations --plots none"), folder);
         }
     }
 

@@ -57,7 +57,7 @@ fn title(place: &Place, kind: &str) -> String {
 #[ignore = "slow: `.ci/run full` runs it"]
 fn whatever_fits_is_drawn_with_its_finding_as_title() {
     let place = grid();
-    let found = drawn(&place, &["--metric", "harm_passed_share,decisions_per_month"]);
+    let found = drawn(&place, &["--metrics", "harm_passed_share,decisions_per_month"]);
     let skipped: Vec<&str> = found["skipped"].as_array().into_iter().flatten().filter_map(|one| one["kind"].as_str()).collect();
     assert_eq!(skipped, ["ribbon", "intervals", "multiples", "ecdf", "time"]);
     assert_eq!(found["written"].as_array().map(Vec::len), Some(4));
@@ -67,7 +67,7 @@ fn whatever_fits_is_drawn_with_its_finding_as_title() {
         ("front", "Window = 1 days, seats = 1 beats all others in decisions a month and harmful proposals passed"),
     ] {
         let front = ["--front", "decisions_per_month,harm_passed_share", "--kind", kind];
-        drawn(&place, &[&["--metric", "harm_passed_share,decisions_per_month"], &front[..]].concat());
+        drawn(&place, &[&["--metrics", "harm_passed_share,decisions_per_month"], &front[..]].concat());
         assert_eq!(title(&place, kind), told);
     }
 }
@@ -76,7 +76,7 @@ fn whatever_fits_is_drawn_with_its_finding_as_title() {
 #[test]
 fn one_lever_of_numbers_makes_a_ribbon_and_lines_of_runs() {
     let place = grid();
-    drawn(&place, &["--by", "window", "--metric", "decisions_per_month", "--kind", "ribbon,ecdf,intervals"]);
+    drawn(&place, &["--by", "window", "--metrics", "decisions_per_month", "--kind", "ribbon,ecdf,intervals"]);
     assert_eq!(title(&place, "ribbon"), "Decisions a month: highest with window = 1 days");
     assert_eq!(
         title(&place, "ecdf"),
@@ -89,7 +89,7 @@ fn one_lever_of_numbers_makes_a_ribbon_and_lines_of_runs() {
 #[test]
 fn luck_is_not_drawn_as_a_finding() {
     let place = grid();
-    drawn(&place, &["--by", "seats", "--metric", "z", "--kind", "intervals"]);
+    drawn(&place, &["--by", "seats", "--metrics", "z", "--kind", "intervals"]);
     assert!(title(&place, "intervals").starts_with("Z: from "), "nobody says which way is better");
     let same: String = (0..6).map(|row| format!("p{},{},{}\n", row % 2, row / 2, (row * 5 + row / 2) % 3)).collect();
     let place = table("point,rule\np0,old\np1,new\n", &format!("point,replicate,harm_passed_share\n{same}"));
@@ -161,10 +161,10 @@ fn a_kind_that_does_not_fit_says_what_it_needs() {
 #[test]
 fn what_is_not_there_is_refused() {
     refuses(
-        &["table", "--metric", "harm_pased_share"],
+        &["table", "--metrics", "harm_pased_share"],
         &expect![[r#"
             error: expected a metric in the result tables, found `harm_pased_share`
-              --> --metric
+              --> --metrics
             hint: did you mean `harm_passed_share`?
         "#]],
     );

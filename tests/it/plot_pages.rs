@@ -51,7 +51,7 @@ fn no_plot_of_a_run_of_several_runs_or_of_a_sweep_is_taller_than_a_page() {
     fs::write(place.path("what.toml"), format!("{head}\nmetrics = {metrics}\n[levers]\n{lever}\n")).expect("it is written");
     succeed(&place, "sweep what.toml --out sweep");
     assert_pages(&place, "sweep", &["front", "levers", "time"]);
-    assert!(texts(&read(&place, "sweep/plots/levers.svg")).join(" ").contains("participation: see folkmoot plot --metric"));
+    assert!(texts(&read(&place, "sweep/plots/levers.svg")).join(" ").contains("participation: see folkmoot plot --metrics"));
 }
 
 #[test]

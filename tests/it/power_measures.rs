@@ -154,7 +154,7 @@ fn assert_commands_agree(path: &Path, with_brief: bool) {
         json(&["compare", file, "--with", twin, "--replicates", n])["scenarios"][0]["power_balance"].take(),
     ];
     if with_brief {
-        others.push(json(&["brief", file, "--with", twin, "--quick", "--trials", n])["power_balance"][0].take());
+        others.push(json(&["brief", file, "--with", twin, "--quick", "--replicates", n])["power_balance"][0].take());
     }
     for other in others {
         let is_same = |(found, expected): (&Option<f64>, &Option<f64>)| {

@@ -51,7 +51,7 @@ fn a_planted_fault_is_changed_first_and_measured_on_runs_that_did_not_choose_it(
 #[test]
 fn what_cannot_rank_rules_is_a_wrong_request() {
     let place = Place::new();
-    for rest in [&["small.toml", "--metric", "open_at_horizon_share"] as &[&str], &["small.toml", "--all"], &["."]] {
+    for rest in [&["small.toml", "--metrics", "open_at_horizon_share"] as &[&str], &["small.toml", "--all-parameters"], &["."]] {
         assert_eq!(code(&place.folkmoot(&[&["sensitivity", "--rules"], rest].concat())), 2, "{rest:?}");
     }
     assert!(!place.path("output").exists());

@@ -158,7 +158,7 @@ fn a_register_too_long_to_be_exact_is_rounded_with_a_word() {
     let rounded = "rounded down to multiples of 0.000000001, less than a millionth of the smallest holding";
     assert!(said.contains(rounded) && said.matches("warning").count() == 1, "{said}");
     assert_eq!(club.power(), seats(&[("Ada", "1000000000", 1.0), ("Bo", "1234567.890123", 0.0)]));
-    let power = club.0.folkmoot(&["power", "--file", "members.csv", "--quota", "> 50%"]);
+    let power = club.0.folkmoot(&["power", "--table", "members.csv", "--quota", "> 50%"]);
     assert!(stderr(&power).contains("rounded down to multiples of 100000000, less than a millionth"), "{}", stderr(&power));
     let dust = Club::of("table = \"members.csv\"\ndecimals = 18", &format!("{table}Cy,7\n")).said(0);
     assert!(dust.contains("smaller holdings count as zero"), "{dust}");
@@ -223,7 +223,7 @@ fn names_are_there_once_in_lists_and_tables() {
     let list = "members = [{ name = \"Ada\", tokens = 30 }, { name = \"Ada\", tokens = 30 }]";
     assert!(Club::of(list, "").said(2).contains("expected every name once, found `Ada` as member 1 and 2"));
     let power =
-        Club::with(&twice.replace("tokens", "weight")).0.folkmoot(&["power", "--file", "members.csv", "--quota", "> 50%"]);
+        Club::with(&twice.replace("tokens", "weight")).0.folkmoot(&["power", "--table", "members.csv", "--quota", "> 50%"]);
     assert_eq!(code(&power), 2);
     assert!(stderr(&power).contains("expected every name once, found `Ada` again, as in line 2"), "{}", stderr(&power));
 }
@@ -249,7 +249,7 @@ fn power_reads_the_register_that_a_scenario_does() {
     let place = Place::new();
     let power = |table: &str| {
         write(&place, "shares.csv", table);
-        let found = place.folkmoot(&["power", "--file", "shares.csv", "--quota", "> 50%", "--json"]);
+        let found = place.folkmoot(&["power", "--table", "shares.csv", "--quota", "> 50%", "--json"]);
         assert_eq!(code(&found), 0, "{}", stdout(&found));
         serde_json::from_str::<Value>(&stdout(&found)).expect("it is JSON")
     };

@@ -147,7 +147,7 @@ fn the_answer_is_the_same_whoever_made_the_folder_and_is_made_anew_when_the_swee
 fn saltellis_design_gives_indices_for_each_setting_of_the_levers() {
     let place =
         place(&format!("[levers]\n\"{WINDOW}\" = [\"1 day\", \"7 days\"]\n\n{}", three("{ saltelli = { samples = 16 } }")));
-    let text = told(&place, &["what.toml", "--metric", "harm_passed_share"]);
+    let text = told(&place, &["what.toml", "--metrics", "harm_passed_share"]);
     let firsts: Vec<&str> = text.lines().take(2).collect();
     for (line, value) in firsts.iter().zip(["1 day", "7 days"]) {
         assert!(line.starts_with(&format!("harm_passed_share, where {WINDOW} = {value}, depends ")), "{line}");
@@ -229,7 +229,7 @@ fn a_small_effect_that_is_sure_is_told_by_its_rank_correlation() {
     let number = |id: &str, axis: usize| points[id][axis].parse::<f64>().expect("a number");
     // Columns: point, context, period, seats.
     rewrite(&place, "output/what", "delay_p90_days", |id| Some(100.0 * number(id, 1) + number(id, 3)));
-    let text = told(&place, &["output/what", "--metric", "delay_p90_days"]);
+    let text = told(&place, &["output/what", "--metrics", "delay_p90_days"]);
     let found = estimates(&place, "output/what");
     let of = |measure: &str| found[&["delay_p90_days", SEATS, measure].map(str::to_owned)];
     assert!(of("pawn") < of("floor") && of("prcc") > of("prcc_floor"), "{text}");
@@ -247,13 +247,13 @@ fn where_values_are_missing_the_answer_says_how_much_is_left() {
         let some = &rows[..left * size];
         let values = |id: &str| rows.iter().position(|row| row == id).filter(|_| some.iter().any(|row| row == id));
         rewrite(&place, "output/what", "delay_p90_days", |id| values(id).map(|place| place as f64));
-        let text = told(&place, &["output/what", "--metric", "delay_p90_days"]);
+        let text = told(&place, &["output/what", "--metrics", "delay_p90_days"]);
         let (first, second) = text.split_once('\n').expect("there are lines");
         assert!(first.contains(&format!(" in {left} of {} {what}", rows.len() / size)), "{first}");
         assert!(what != "walks" || !first.contains(" to "), "one walk has no interval: {first}");
         assert!(second.starts_with("warning: delay_p90_days has a value in "), "{second}");
         let json: Value =
-            serde_json::from_str(&told(&place, &["output/what", "--metric", "delay_p90_days", "--json"])).expect("JSON");
+            serde_json::from_str(&told(&place, &["output/what", "--metrics", "delay_p90_days", "--json"])).expect("JSON");
         let answer = &json["answers"][0];
         assert_eq!(answer["runs"], 2 * table(&place, "output/what/points.csv").len());
         assert!(answer["runs_with_value"].as_u64() < answer["runs"].as_u64() && answer["warnings"][0].is_string(), "{answer}");
@@ -311,7 +311,7 @@ fn metrics_that_are_not_there_or_do_not_vary_are_refused() {
     let place = place(&three("{ morris = { walks = 4 } }"));
     told(&place, &["what.toml"]);
     refused(
-        &place.folkmoot(&["sensitivity", "output/what", "--metric", "harm_pased_share"]),
+        &place.folkmoot(&["sensitivity", "output/what", "--metrics", "harm_pased_share"]),
         &expect![[r#"
             error: expected a metric of the sweep, found `harm_pased_share`
               --> the command line
@@ -319,17 +319,17 @@ fn metrics_that_are_not_there_or_do_not_vary_are_refused() {
         "#]],
     );
     refused(
-        &place.folkmoot(&["sensitivity", "output/what", "--metric", "money_pledged"]),
+        &place.folkmoot(&["sensitivity", "output/what", "--metrics", "money_pledged"]),
         &expect![[r#"
             error: expected values of `money_pledged` that vary, found 1000000 at all 16 points
               --> output/what
-            hint: choose another metric with `--metric`, or vary inputs that affect this one
+            hint: choose another metric with `--metrics`, or vary inputs that affect this one
         "#]],
     );
     refused(
-        &place.folkmoot(&["sensitivity", "output/what", "--all"]),
+        &place.folkmoot(&["sensitivity", "output/what", "--all-parameters"]),
         &expect![[r#"
-            error: expected a folder without this option, found `--all` and a folder
+            error: expected a folder without this option, found `--all-parameters` and a folder
               --> the command line
             hint: omit the option: it does not apply to results that already exist
         "#]],
@@ -400,7 +400,7 @@ fn a_bound_that_is_another_axis_holds_in_every_row() {
 #[ignore = "slow: `.ci/run full` runs it"]
 fn a_scenario_is_told_what_it_hangs_on_that_nobody_set() {
     let place = Place::new();
-    let args = ["small.toml", "--replicates", "6", "--metric", "harm_passed_share,delay_p90_days"];
+    let args = ["small.toml", "--replicates", "6", "--metrics", "harm_passed_share,delay_p90_days"];
     let text = told(&place, &args);
     let first = text.lines().next().expect("it says something");
     assert!(first.starts_with("harm_passed_share depends "), "{first}");
@@ -422,7 +422,7 @@ fn a_scenario_is_told_what_it_hangs_on_that_nobody_set() {
     let before = place.results("output/small-assumptions");
     told(&place, &[&args[..], &["--threads", "1"]].concat());
     assert_same(&place.results("output/small-assumptions"), &before);
-    told(&place, &[&args[..], &["--all", "--out", "all"]].concat());
+    told(&place, &[&args[..], &["--all-parameters", "--out", "all"]].concat());
     let all = table(&place, "all/sensitivity.csv");
     assert!(all.len() > rows.len() && all.iter().any(|row| row[1] == WINDOW && row[2] == "double" && row[8] == "6 days"));
 }
@@ -431,7 +431,7 @@ fn a_scenario_is_told_what_it_hangs_on_that_nobody_set() {
 fn a_tornado_asks_for_a_metric_and_a_folder_of_its_own() {
     let place = Place::new();
     refused(
-        &place.folkmoot(&["sensitivity", "small.toml", "--metric", "exitz"]),
+        &place.folkmoot(&["sensitivity", "small.toml", "--metrics", "exitz"]),
         &expect![[r#"
             error: expected a metric of the scenario, found `exitz`
               --> the command line

@@ -201,7 +201,7 @@ fn a_series_makes_a_picture_over_time() {
     swept(&place, "out", &[]);
     let svg = fs::read_to_string(place.path("out/plots/time.svg")).expect("it was drawn");
     assert!(svg.contains("panels: time to object") && !svg.contains("NaN"));
-    let again = place.folkmoot(&["plot", "out", "--kind", "time", "--metric", "exits"]);
+    let again = place.folkmoot(&["plot", "out", "--kind", "time", "--metrics", "exits"]);
     assert_eq!(code(&again), 0, "{}", stderr(&again));
     let only = fs::read_to_string(place.path("out/plots/time.svg")).expect("it was drawn");
     assert!(only.contains("exits") && !only.contains("harm passed share, %"));

@@ -60,7 +60,7 @@ fn every_kind_of_file_has_a_size_limit() {
     for line in verbs.map(|verb| format!("{verb} big")).iter().map(String::as_str).chain(["sweep names_big.toml"]) {
         assert_rejected(&place, line, "expected a file of at most 2 MB, found 2000001 bytes");
     }
-    for line in ["check members.toml", "sweep points.toml", "power --file table.csv --quota 1"] {
+    for line in ["check members.toml", "sweep points.toml", "power --table table.csv --quota 1"] {
         assert_rejected(&place, line, "expected a file of at most 32 MB, found 32000001 bytes");
     }
     if cfg!(target_os = "linux") {
@@ -94,7 +94,7 @@ fn rows_columns_and_cells_of_a_table_are_limited() {
     let wide = repeated(10_000, |n| format!(",c{n}"));
     for (table, line, message) in [
         ("tokens\n".to_owned() + &"1\n".repeat(500_001), "check members.toml", "at most 500000 rows"),
-        ("tokens".to_owned() + &",".repeat(16_384), "power --file table.csv --quota 1", "at most 16384 columns"),
+        ("tokens".to_owned() + &",".repeat(16_384), "power --table table.csv --quota 1", "at most 16384 columns"),
         (format!("tokens{wide}\n{}", "1\n".repeat(10_000)), "check members.toml", "at most 3000000 cells"),
         ("seed\n".to_owned() + &"1\n".repeat(100_001), "sweep points.toml", "at most 100000 rows"),
         (format!("seed{wide}\n"), "sweep points.toml", "at most 1000 columns"),
@@ -114,7 +114,7 @@ fn write_sparse(place: &Place, name: &str, start: &str, size: u64) {
 #[test]
 fn a_workbook_is_limited_in_every_command() {
     let place = with_table();
-    let lines = ["check members.toml", "sweep points.toml", "power --file table.csv --quota 1", "import table.csv --out output"];
+    let lines = ["check members.toml", "sweep points.toml", "power --table table.csv --quota 1", "import table.csv --out output"];
     write(&place, "table.csv", include_bytes!("../tables/repeated.ods"));
     for line in lines {
         assert_rejected(&place, line, "expected a workbook of at most 5000000 cells");

@@ -29,7 +29,7 @@ fn place() -> Place {
 }
 
 fn stress(place: &Place, options: &str) -> std::process::Output {
-    place.folkmoot(&format!("stress plain.toml --runs 600 --replicates 30 {options}").split(' ').collect::<Vec<&str>>())
+    place.folkmoot(&format!("stress plain.toml --search-runs 600 --replicates 30 {options}").split(' ').collect::<Vec<&str>>())
 }
 
 fn object(place: &Place, options: &str) -> Value {
@@ -58,7 +58,7 @@ fn a_long_search_shows_a_first_attack_and_finds_what_it_would_without() {
 #[test]
 fn what_is_found_is_what_run_gives_of_the_file_that_is_left() {
     let place = place();
-    let worst = &object(&place, "--no-changes --out s")["attacks"]["holes"][0];
+    let worst = &object(&place, "--no-mitigations --out s")["attacks"]["holes"][0];
     assert!(mean(&worst["gain"]) > 0.85, "{worst}");
     let run = place.folkmoot(&["run", "s/attack-1.toml", "--replicates", "30", "--json"]);
     let run: Value = serde_json::from_str(&stdout(&run)).expect("one object");
@@ -70,7 +70,7 @@ fn what_is_found_is_what_run_gives_of_the_file_that_is_left() {
 #[test]
 fn where_nobody_can_attack_nothing_is_found_and_nothing_older_is_left() {
     let place = place();
-    object(&place, "--no-changes --out s");
+    object(&place, "--no-mitigations --out s");
     let found = &object(&place, "--budget 0 --out s")["attacks"];
     assert_eq!([&found["holes"], &found["cheapest"], &found["best_try"]], [&json!([]), &Value::Null, &Value::Null]);
     assert!(!place.path("s/attack-1.toml").exists());
@@ -86,7 +86,7 @@ fn theft_by_inattention_vanishes_where_attention_is_free_and_detection_certain()
         &[("adversary.merit", "0"), ("people.board.theta", "0"), ("people.board.own_benefit", "0"), ("adversary.risk", "0")],
     ];
     fs::write(place.path("plain.toml"), edited(PLAIN, &bare.concat()).resolved).expect("it can be written");
-    assert_ne!(object(&place, "--no-changes")["attacks"]["holes"], json!([]));
+    assert_ne!(object(&place, "--no-mitigations")["attacks"]["holes"], json!([]));
     assert_eq!(object(&place, "--set people.board.attention=100000")["attacks"]["holes"], json!([]));
 }
 
@@ -118,7 +118,7 @@ fn one_member_who_may_veto_can_stop_and_turn_everything() {
     for goal in ["standstill", "control"] {
         let found = object(
             &place,
-            &format!("--goal {goal} --no-changes --set prices.groups.board.sum=10 --set cells.office.work.arrivals=1"),
+            &format!("--goal {goal} --no-mitigations --set prices.groups.board.sum=10 --set cells.office.work.arrivals=1"),
         );
         let worst = &found["attacks"]["holes"][0];
         assert!(mean(&worst["damage"]) > 0.9, "{worst}");
@@ -219,7 +219,7 @@ fn the_lone_thief_is_told_beside_the_rings() {
     ];
     let scenario = edited(PLAIN, &edits);
     fs::write(place.path("plain.toml"), &scenario.resolved).expect("it can be written");
-    let found = object(&place, "--no-changes");
+    let found = object(&place, "--no-mitigations");
     let holes = found["attacks"]["holes"].as_array().expect("a list");
     let is_alone =
         |plan: &Value| plan["insiders"]["seats"] == 1 && !["recruit", "bribe"].iter().any(|key| plan.to_string().contains(key));
@@ -242,7 +242,7 @@ fn whoever_signs_alone_gets_a_row_beside_a_larger_attack() {
         ("adversary", "none"),
     ];
     fs::write(place.path("plain.toml"), edited(PLAIN, &edits).resolved).expect("it can be written");
-    let found = object(&place, "--no-changes");
+    let found = object(&place, "--no-mitigations");
     let holes = found["attacks"]["holes"].as_array().expect("a list");
     let signer = json!({ "group": "office", "seats": 1, "pick": "first" });
     let is_small_fraud =
@@ -263,7 +263,7 @@ fn the_gain_is_net_of_recovery_and_dismissals() {
         ("prices", "{ insider.sum = 0, dismissal.sum = 300 }"),
     ];
     fs::write(place.path("plain.toml"), edited(PLAIN, &edits).resolved).expect("it can be written");
-    let own = &object(&place, "--no-changes")["attacks"]["own"];
+    let own = &object(&place, "--no-mitigations")["attacks"]["own"];
     assert!((100_000.0 * mean(&own["gain"]) - (1_000.0 - 400.0 - 300.0 - 50.0)).abs() < 1e-6, "{own}");
 }
 

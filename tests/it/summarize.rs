@@ -110,7 +110,7 @@ b,3,panicked,,
 #[test]
 fn tables_of_another_program_are_paired_by_replicate_in_whatever_order_they_come() {
     let place = foreign(RUNS, Some("point,rule\na,old\nb,new\n"));
-    let found = object(&place, &["foreign", "--metric", "profit,captured"]);
+    let found = object(&place, &["foreign", "--metrics", "profit,captured"]);
     assert_eq!((&found["runs"], &found["runs_failed"], &found["baseline"]["rule"]), (&6.into(), &1.into(), &"old".into()));
     let [old, new] = [0, 1].map(|setting| &found["settings"][setting]["metrics"]);
     close(&old["profit"]["mean"], 2.0);
@@ -123,7 +123,7 @@ fn tables_of_another_program_are_paired_by_replicate_in_whatever_order_they_come
     assert_eq!((&new["captured"]["method"], &old["profit"]["method"]), (&"wilson".into(), &"t".into()));
     // Nobody says which way profit is better.
     assert_eq!((&new["profit"]["standing"], &new["captured"]["standing"]), (&Value::Null, &"may_be".into()));
-    let words = stdout(&place.folkmoot(&["summarize", "foreign", "--metric", "profit"]));
+    let words = stdout(&place.folkmoot(&["summarize", "foreign", "--metrics", "profit"]));
     assert!(
         words.starts_with("profit: from 2.00 (-0.48 to 4.48) with rule = old to 3.00 (0.52 to 5.48) with rule = new.\n"),
         "{words}"
@@ -170,7 +170,7 @@ fn a_column_with_more_words_than_numbers_is_there_and_its_words_are_told() {
     let points = Some("point,window\na,1\nb,2\n");
     let runs = "point,replicate,harm,day,name\na,0,1,10,x\na,1,2,never,y\nb,0,3,never,z\nb,1,4,never,7\n";
     let place = foreign(runs, points);
-    for args in [&["foreign"][..], &["foreign", "--metric", "day"]] {
+    for args in [&["foreign"][..], &["foreign", "--metrics", "day"]] {
         refuses(
             &place,
             args,
@@ -183,10 +183,10 @@ fn a_column_with_more_words_than_numbers_is_there_and_its_words_are_told() {
     }
     for nothing in [".", "na", "NULL"] {
         let place = foreign(&runs.replace("never", nothing), points);
-        assert_eq!(object(&place, &["foreign", "--metric", "day"])["settings"][0]["metrics"]["day"]["n"], 1);
-        let done = place.folkmoot(&["summarize", "foreign", "--metric", "name"]);
+        assert_eq!(object(&place, &["foreign", "--metrics", "day"])["settings"][0]["metrics"]["day"]["n"], 1);
+        let done = place.folkmoot(&["summarize", "foreign", "--metrics", "name"]);
         assert!(stderr(&done).starts_with("error: expected a number in `name`, found `x` in line 2"), "{}", stderr(&done));
-        let done = place.folkmoot(&["summarize", "foreign", "--metric", "window"]);
+        let done = place.folkmoot(&["summarize", "foreign", "--metrics", "window"]);
         assert!(stderr(&done).contains("found the axis `window`"), "{}", stderr(&done));
     }
 }
@@ -210,10 +210,10 @@ fn a_mean_of_some_runs_says_of_how_many() {
 fn runs_of_one_scenario_have_one_setting() {
     let place = Place::new();
     place.folkmoot(&["run", "small.toml", "--out", "run"]);
-    let done = place.folkmoot(&["summarize", "run", "--metric", "harm_passed_share"]);
+    let done = place.folkmoot(&["summarize", "run", "--metrics", "harm_passed_share"]);
     assert_eq!((code(&done), stderr(&done)), (0, String::new()));
     assert!(stdout(&done).starts_with("harm_passed_share: "), "{}", stdout(&done));
-    let found = object(&place, &["run", "--metric", "all"]);
+    let found = object(&place, &["run", "--metrics", "all"]);
     let metrics = found["settings"][0]["metrics"].as_object().map_or(0, serde_json::Map::len);
     let summary = fs::read_to_string(place.path("run/summary.csv")).expect("it is there");
     assert_eq!(metrics, summary.lines().count() - 1);
@@ -309,10 +309,10 @@ fn a_metric_an_axis_or_a_baseline_that_is_not_there_is_told_with_what_may_be_mea
     let place = swept();
     refuses(
         &place,
-        &["swept", "--metric", "harm_pased_share"],
+        &["swept", "--metrics", "harm_pased_share"],
         &expect![[r#"
             error: expected a metric in the result tables, found `harm_pased_share`
-              --> --metric
+              --> --metrics
             hint: did you mean `harm_passed_share`?
         "#]],
     );

@@ -747,7 +747,7 @@ fn sampled_levers_get_no_credit_for_each_other() {
     );
     write(&place, "replicates = 2", &levers);
     swept(&place, "sampled", &[]);
-    let done = stdout(&place.folkmoot(&["summarize", "sampled", "--by", "people.core.context", "--metric", "delay_p90_days"]));
+    let done = stdout(&place.folkmoot(&["summarize", "sampled", "--by", "people.core.context", "--metrics", "delay_p90_days"]));
     assert!(
         done.contains("no setting is significantly worse than the best") && done.contains("mean over draws of the other levers"),
         "{done}"
@@ -777,7 +777,7 @@ fn a_part_that_is_taken_out_has_nothing_to_vary_and_stands_beside_the_others() {
     let points = lines(&swept(&place, "control", &[]), "points.csv");
     let cells: Vec<&str> = points[1..].iter().map(|row| &row[13..]).collect();
     assert_eq!(cells, ["none,none", "unchanged,1", "unchanged,2"]);
-    let told = stdout(&place.folkmoot(&["summarize", "control", "--by", SEATS, "--metric", "delay_p90_days"]));
+    let told = stdout(&place.folkmoot(&["summarize", "control", "--by", SEATS, "--metrics", "delay_p90_days"]));
     assert!(told.contains("3 settings of seats, 12 runs") && !told.contains("no paired runs"), "{told}");
 }
 
@@ -788,7 +788,7 @@ fn worlds_that_are_listed_are_no_sample_of_others() {
     let worlds = "\n[worlds]\n\"adversary\" = [\"none\", \"unchanged\"]\n";
     write(&place, "replicates = 12", &format!("\"{WINDOW}\" = [\"24 hours\", \"14 days\"]\n{worlds}"));
     swept(&place, "listed", &[]);
-    let done = place.folkmoot(&["summarize", "listed", "--json", "--metric", "delay_p90_days"]);
+    let done = place.folkmoot(&["summarize", "listed", "--json", "--metrics", "delay_p90_days"]);
     let found: serde_json::Value = serde_json::from_str(&stdout(&done)).expect("an object");
     let metric = &found["settings"][1]["metrics"]["delay_p90_days"];
     assert_eq!((&metric["n"], &metric["difference"]["n"]), (&24.into(), &24.into()));

@@ -34,11 +34,11 @@ fn place_with(files: &[(&str, &[u8])]) -> Place {
     place
 }
 
-/// Reads a table of members through `power --file` and through a scenario.
+/// Reads a table of members through `power --table` and through a scenario.
 fn read_members(name: &str, table: &[u8]) -> [Output; 2] {
     let place = place_with(&[(name, table), ("scenario.toml", SCENARIO.replace("table.csv", name).as_bytes())]);
     [
-        place.folkmoot(&["power", "--file", name, "--quota", "> 50%", "--json"]),
+        place.folkmoot(&["power", "--table", name, "--quota", "> 50%", "--json"]),
         place.folkmoot(&["power", "scenario.toml", "--json"]),
     ]
 }
@@ -123,7 +123,7 @@ fn another_column_does_not_turn_thousands_into_a_fraction() {
 fn columns_can_be_chosen() {
     let scenario = SCENARIO.replace("table =", "columns = { tokens = \"Staked\" }\ntable =");
     let place = place_with(&[("table.csv", b"Holder,Balance,Staked\nAda,9,1\nBo,8,2\n"), ("scenario.toml", scenario.as_bytes())]);
-    for line in ["power scenario.toml --json", "power --file table.csv --columns tokens=Staked --quota 2 --json"] {
+    for line in ["power scenario.toml --json", "power --table table.csv --columns tokens=Staked --quota 2 --json"] {
         assert_eq!(seats(&place.folkmoot(&line.split(' ').collect::<Vec<_>>()), "weight"), ["1", "2"], "{line}");
     }
 }

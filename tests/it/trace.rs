@@ -242,7 +242,7 @@ fn a_run_is_told_day_by_day() {
     let told = printed(&["trace", PARTNERSHIP, "--to", "34"]);
     expect![[r#"
         partnership, replicate 0, seed 7, days 0 to 34 of 730.
-        Days without events are omitted. Filter with --proposal, --party, --from and --to, or use --json.
+        Days without events are omitted. Filter with --proposal, --member, --from and --to, or use --json.
 
         Day 0.    The adversary, through core 1, asks for €100 000, of which €50 000 would be diverted
                     (adversary-1, harmful: worth -1.62 on the merit scale).
@@ -348,7 +348,7 @@ fn what_is_decided_by_weight_is_told_by_weight() {
 
 #[test]
 fn a_party_is_told_by_what_it_does() {
-    let told = printed(&["trace", PARTNERSHIP, "--party", "domain_expert", "--to", "160"]);
+    let told = printed(&["trace", PARTNERSHIP, "--member", "domain_expert", "--to", "160"]);
     expect![[r#"
         partnership, replicate 0, seed 7, days 0 to 160 of 730.
         Days without matching events are omitted.
@@ -377,7 +377,7 @@ fn the_facts_of_a_party_or_proposal_are_about_it() {
     let proposal = of(&["--proposal", "research-3"]);
     assert!(proposal.len() > 5 && proposal.iter().all(|fact| fact["proposal"] == "research-3"));
     assert_eq!((&proposal[0]["event"], &proposal[0]["kind"]), (&"submitted".into(), &"operational".into()));
-    let party = of(&["--party", "domain_expert"]);
+    let party = of(&["--member", "domain_expert"]);
     assert!(party.len() > 5 && party.iter().all(|fact| fact["party"] == "domain_expert"));
     let days = of(&["--from", "40", "--to", "50"]);
     assert!(!days.is_empty() && days.iter().all(|fact| (40.0..=50.0).contains(&fact["day"].as_f64().expect("a number"))));
@@ -411,18 +411,18 @@ fn names_and_days_that_are_not_there_are_refused() {
     "#]],
     );
     refused(
-        &["trace", PARTNERSHIP, "--party", "core"],
+        &["trace", PARTNERSHIP, "--member", "core"],
         &expect![[r#"
             error: expected a member of the scenario, found `core`
-              --> --party
+              --> --member
             hint: `core` is a group: name one of 'core 1' to 'core 4'
         "#]],
     );
     refused(
-        &["trace", PARTNERSHIP, "--party", "domain_exprt"],
+        &["trace", PARTNERSHIP, "--member", "domain_exprt"],
         &expect![[r#"
             error: expected a member of the scenario, found `domain_exprt`
-              --> --party
+              --> --member
             hint: did you mean `domain_expert`?
         "#]],
     );
@@ -458,7 +458,7 @@ fn names_and_days_that_are_not_there_are_refused() {
             hint: no option takes a negative number
         "#]],
     );
-    let json = folkmoot(&["trace", PARTNERSHIP, "--party", "core", "--json"]);
+    let json = folkmoot(&["trace", PARTNERSHIP, "--member", "core", "--json"]);
     let error: Value = serde_json::from_slice(&json.stdout).expect("an error is an object");
-    assert_eq!((json.status.code(), &error["error"]["place"]), (Some(2), &"--party".into()));
+    assert_eq!((json.status.code(), &error["error"]["place"]), (Some(2), &"--member".into()));
 }

@@ -134,7 +134,7 @@ fn a_stored_sweep_with_a_unit_for_each_point_opens_with_a_warning() {
 
 #[test]
 fn varying_the_reference_cost_does_not_move_the_unit_of_a_tornado() {
-    let command = format!("sensitivity whole.toml --metric {VALUE} --replicates 1 --plots none");
+    let command = format!("sensitivity whole.toml --metrics {VALUE} --replicates 1 --plots none");
     let said = exits(&place(), &command, 0);
     let (_, idle) = said.split_once("change none of these metrics").expect("most parameters change nothing here");
     assert!(said.contains(UNIT) && idle.contains("value.reference_cost"), "{said}");
@@ -143,7 +143,7 @@ fn varying_the_reference_cost_does_not_move_the_unit_of_a_tornado() {
 #[test]
 fn a_brief_sees_no_gain_in_smaller_pieces() {
     let place = place();
-    exits(&place, "brief whole.toml halves.toml --quick --trials 20 --for researchers --out brief", 0);
+    exits(&place, "brief whole.toml halves.toml --quick --replicates 20 --for researchers --out brief", 0);
     let trials = rows(&place, "brief/trials.csv");
     for name in ["Whole", "Halves"] {
         let values = trials.iter().filter(|row| row["rule_set"] == name).map(|row| row[VALUE].parse::<f64>().expect("a number"));

@@ -252,7 +252,7 @@ fn text_from_people_commands_no_terminal_and_breaks_no_picture() {
         &["check", "harm.toml", "--resolved"],
         &["trace", "harm.toml"],
         &["trace", "harm.toml", "--json"],
-        &["trace", "harm.toml", "--party", HARMFUL],
+        &["trace", "harm.toml", "--member", HARMFUL],
         &["power", "harm.toml"],
         &["run", "harm.toml", "--replicates", "2", "--out", "harm"],
         &["run", "harm.toml", "--replicates", "2", "--out", "harm", "--resume", "--json"],
@@ -271,7 +271,7 @@ fn text_from_people_commands_no_terminal_and_breaks_no_picture() {
         &["run", "harm.toml", "--\u{1b}[31m"],
         &["check", "harm.toml", "--set", "people.\u{1b}[31m=1"],
         &["check", "harm.toml", "--set", "horizon=\u{9b}2J \u{202e}"],
-        &["trace", "harm.toml", "--party", "\u{1b}[31m"],
+        &["trace", "harm.toml", "--member", "\u{1b}[31m"],
         &["power", "--weights", "\u{1b}[31m=x", "--quota", "8"],
     ] {
         let output = place.folkmoot(args);

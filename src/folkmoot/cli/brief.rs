@@ -21,7 +21,7 @@ const EXAMPLES: &str = "\
 Examples:
   folkmoot new partnership
   folkmoot new board_approval
-  folkmoot brief partnership.toml board_approval.toml --trials 200
+  folkmoot brief partnership.toml board_approval.toml --replicates 200
   folkmoot brief partnership.toml board_approval.toml --quick --honest --priority speed,delivery
   folkmoot brief partnership.toml --quick --out week \\
       --with 'A week to object:decisions.operational.route.review.optimistic.window=\"7 days\"'
@@ -68,8 +68,8 @@ pub struct Args {
     #[arg(long, value_name = "LIST")]
     priority: Option<String>,
     /// Number of runs for each rule set [default: 1000; with --quick 200]
-    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(2..=100_000))]
-    trials: Option<u64>,
+    #[arg(long, alias = "trials", value_name = "N", value_parser = clap::value_parser!(u64).range(2..=100_000))]
+    replicates: Option<u64>,
     /// Do not vary the assumptions; the page then omits what would change the recommendation
     #[arg(long)]
     quick: bool,
@@ -113,7 +113,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let variants = variant::load_all(&args.files, &args.sets, args.seed)?;
     let browsers = Browsers::from_environment()?;
     refuse_results(&args.out)?;
-    let trials = args.trials.unwrap_or(if args.quick { 200 } else { 1000 });
+    let trials = args.replicates.unwrap_or(if args.quick { 200 } else { 1000 });
     let options = PageOptions {
         names: variants.iter().map(Alternative::title).collect(),
         changes: variants.iter().map(|variant| variant.describe_changes(&variants[0])).collect(),
@@ -186,5 +186,5 @@ fn reproducing_command(args: &Args, priority: Priorities, trials: u64, seed: u64
     let line = Line::new("brief").words(names).option("--with", &args.files.with).sets(&args.sets);
     let line = line.option("--priority", (priority != Priorities::default()).then(|| priority.join(",")));
     let line = line.option("--for", args.readers.map(|_| "researchers")).flag("--quick", args.quick);
-    line.option("--seed", [seed]).option("--trials", [trials]).0
+    line.option("--seed", [seed]).option("--replicates", [trials]).0
 }

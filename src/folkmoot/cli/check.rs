@@ -16,7 +16,7 @@ Examples:
   folkmoot new partnership
   folkmoot check partnership.toml                  errors, with line, column and a suggested fix
   folkmoot check partnership.toml --resolved       the whole scenario with every default filled in
-  folkmoot check partnership.toml --dead           parameters that affect no metric
+  folkmoot check partnership.toml --unused         parameters that affect no metric
   folkmoot check --schema > scenario.schema.json   for editors that complete and check TOML
 
 Drafting flaws are reported as warnings, each with a suggested fix. In JSON a warning is
@@ -66,24 +66,24 @@ pub struct Args {
     #[arg(long)]
     resolved: bool,
     /// List the parameters that affect no metric, varying each in turn over 8 runs with common random numbers
-    #[arg(long, conflicts_with_all = ["resolved", "schema"])]
-    dead: bool,
+    #[arg(long, alias = "dead", conflicts_with_all = ["resolved", "schema"])]
+    unused: bool,
     /// Print the JSON Schema of scenario files
     #[arg(long, conflicts_with_all = ["scenario", "resolved"])]
     schema: bool,
     /// Print one JSON object: {name, warnings, notes, untried, parties, proposals, ticks, dates, bytes, loads, runway_months, resolved}, where
-    /// `bytes` is the memory of a run, or with --dead {name, replicates, moved, dead, refused, failed}, or {error: {place, found, expected, hint}}
+    /// `bytes` is the memory of a run, or with --unused {name, replicates, moved, dead, refused, failed}, or {error: {place, found, expected, hint}}
     #[arg(long)]
     pub json: bool,
 }
 
-/// Number of runs in which `--dead` looks for an effect of each value.
+/// Number of runs in which `--unused` looks for an effect of each value.
 const INERT_CHECK_RUNS: u64 = 8;
 
 /// Checks the scenario, or prints the schema.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let Some(path) = &args.scenario else { return messages::print(&format!("{:#}\n", json_schema())) };
-    if args.dead {
+    if args.unused {
         let name = scenario::load(path, &args.sets)?.name;
         run_options::install_handlers();
         let baseline = Baseline::of_file(path, &args.sets, INERT_CHECK_RUNS)?;

@@ -55,25 +55,12 @@ use std::sync::LazyLock;
 use terminal::{failure, messages, output, progress, signals, supervisor};
 
 const EXAMPLES: &str = "\
-Start here:
-  folkmoot serve                                          the workbench, in a browser
-  folkmoot new --list                                     scenarios and experiments to start from
-  folkmoot rules                                          what a scenario can specify, rule by rule
-  folkmoot new partnership                                write a scenario file of your own
-  folkmoot explain partnership.toml                       its rules in plain words
-  folkmoot run partnership.toml                           run it: numbers, tables, plots
-  folkmoot power partnership.toml                         who is pivotal, before anybody acts
-  folkmoot trace partnership.toml                         the events of one run, day by day
-  folkmoot stress partnership.toml --no-changes --runs 1500   a quick search for attacks
-  folkmoot new board_approval                             a second rule set
-  folkmoot compare partnership.toml board_approval.toml   both, on the same random numbers
-  folkmoot brief partnership.toml board_approval.toml --quick   one page for funders
-  folkmoot new where_it_fails                             an experiment on partnership.toml
-  folkmoot sweep where_it_fails.toml                      run it under 1000 variants
-  folkmoot sensitivity output/where_it_fails              which inputs the outcomes depend on
-  folkmoot summarize output/where_it_fails --by insiders.seats   results by one lever
-  folkmoot discover output/where_it_fails --where 'drained_share > 20%'   where it goes wrong
-  folkmoot plot output/where_it_fails                     plots of the sweep";
+Examples:
+  folkmoot serve                     the workbench, in a browser
+  folkmoot new partnership           write a scenario file to start from
+  folkmoot run partnership.toml      simulate it: who holds power, and how much gets done
+  folkmoot new board_approval        a second rule set; `folkmoot new --list` shows all of them
+  folkmoot compare partnership.toml board_approval.toml   both, with the same random numbers";
 
 /// Stands below the help of verbs that run many runs, too.
 const EXIT_CODES: &str = "\

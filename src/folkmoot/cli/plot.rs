@@ -13,7 +13,7 @@ Examples:
   folkmoot new window_and_threshold
   folkmoot sweep window_and_threshold.toml --replicates 20 --out grid
   folkmoot plot grid   every plot that fits the design
-  folkmoot plot grid --kind map,front --metric harm_passed_share,delay_p90_days
+  folkmoot plot grid --kind map,front --metrics harm_passed_share,delay_p90_days
   folkmoot plot grid --by window --kind ribbon,ecdf
   folkmoot plot grid --front decisions_per_month:up,power_imbalance:down
   folkmoot run partnership.toml --replicates 20 --out attacked
@@ -61,7 +61,7 @@ pub struct Args {
     #[arg(long = "kind", value_name = "KIND,...", value_delimiter = ',', value_parser = parse_plot_kind)]
     kinds: Vec<Kind>,
     /// Ids of the metrics, at most six in one plot [default: those that the experiment reports]
-    #[arg(long = "metric", value_name = "ID,...", value_delimiter = ',')]
+    #[arg(long, alias = "metric", value_name = "ID,...", value_delimiter = ',')]
     metrics: Vec<String>,
     /// Axes to group the runs by [default: all levers]
     #[arg(long, value_name = "PATH,...", value_delimiter = ',')]
@@ -130,6 +130,6 @@ fn compare_folders(args: &Args, out: &Path) -> Result<ExitCode, Failure> {
 
 /// Returns the command that reproduces the plots.
 fn reproducing_command(args: &Args, tables: &Tables) -> String {
-    let line = Line::new("plot").words([result_folders::default_folder(&tables.about.name)]).list("--metric", &args.metrics);
+    let line = Line::new("plot").words([result_folders::default_folder(&tables.about.name)]).list("--metrics", &args.metrics);
     line.list("--by", &args.by).list("--worlds", &args.worlds).option("--front", &args.front).0
 }

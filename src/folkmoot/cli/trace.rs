@@ -12,7 +12,7 @@ Examples:
   folkmoot trace partnership.toml                          two years in brief
   folkmoot trace partnership.toml --replicate 3 --from 30 --to 60
   folkmoot trace partnership.toml --proposal gardens-7     from submission to delivery
-  folkmoot trace partnership.toml --party 'core 1'         what one member did
+  folkmoot trace partnership.toml --member 'core 1'        what one member did
   folkmoot trace partnership.toml --proposal gardens-7 \\
       --set 'decisions.operational.route.review.optimistic.window=\"1 day\"'
   folkmoot trace partnership.toml --json | grep objected   one JSON object per event

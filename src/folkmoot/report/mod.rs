@@ -6,7 +6,7 @@
 //! |---|---|
 //! | `backtest` | [`crate::records::Backtest`] |
 //! | `brief` | [`brief::BriefReport`] |
-//! | `check` | [`check::CheckReport`]; with `--dead`, [`check::InertParametersReport`] |
+//! | `check` | [`check::CheckReport`]; with `--unused`, [`check::InertParametersReport`] |
 //! | `compare` | [`CompareReport`] |
 //! | `discover` | [`DiscoveryReport`] |
 //! | `explain` | [`explain::ExplainReport`]; for two scenarios, [`explain::RuleDiffReport`] |

@@ -62,7 +62,7 @@ pub fn rule_change_metrics(scenario: &Scenario, named: &[String]) -> Result<Vec<
     let (ids, columns) = (distinct(named.iter().map(String::as_str).chain(usual)), Columns::of(scenario));
     let metrics: Vec<Column> = ids.iter().filter_map(|id| columns.all().find(|column| column.id == *id).cloned()).collect();
     if metrics[0].better == Better::Neither {
-        let hint = format!("name the goal first: `--metric {},{}`", DEFAULT_METRICS[0], ids[0]);
+        let hint = format!("name the goal first: `--metrics {},{}`", DEFAULT_METRICS[0], ids[0]);
         return Err(invalid("the command line", &format!("`{}`", ids[0]), "a metric for which higher or lower is better", &hint));
     }
     Ok(metrics)
@@ -72,7 +72,7 @@ pub fn rule_change_metrics(scenario: &Scenario, named: &[String]) -> Result<Vec<
 fn recommendation(request: &ReformRequest, found: &Reforms) -> String {
     let goal = metric_name(request, &request.metrics[0]);
     if found.screening.iter().all(|reform| reform.effects[0].is_none()) {
-        let hint = "`folkmoot run` shows whether anything gets decided; `--metric` sets another goal, such as `backlog`.";
+        let hint = "`folkmoot run` shows whether anything gets decided; `--metrics` sets another goal, such as `backlog`.";
         return format!("No change can be evaluated: under the current rules no run has a value for {goal}. {hint}");
     }
     let is_attacked = request.scenario.organisation.adversary.is_some();

@@ -16,7 +16,7 @@ pub fn select_metrics(tables: &Tables, asked: &[String]) -> Result<Vec<usize>, E
     if asked.iter().any(|id| id == "all") {
         return Ok((0..tables.metrics.len()).collect());
     }
-    let found = asked.iter().map(|id| find_metric(tables, "--metric", id)).collect::<Result<Vec<usize>, Error>>()?;
+    let found = asked.iter().map(|id| find_metric(tables, "--metrics", id)).collect::<Result<Vec<usize>, Error>>()?;
     let known = |ids: &[&str]| ids.iter().filter_map(|id| tables.metric(id)).collect::<Vec<usize>>();
     let reported: Vec<&str> = tables.about.reported.iter().map(String::as_str).collect();
     let directed = || (0..tables.metrics.len()).filter(|&metric| tables.metrics[metric].better != Better::Neither).take(4);

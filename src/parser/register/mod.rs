@@ -1,4 +1,4 @@
-//! Tables that are read whole, through [`crate::table`]: members of a scenario, seats of `power --file`, and the points of a sweep.
+//! Tables that are read whole, through [`crate::table`]: members of a scenario, seats of `power --table`, and the points of a sweep.
 //!
 //! ```text
 //!   rows -> cells with their places (layout, grid) -> columns (headers) -> members (totals, names) or points -> numbers

@@ -11,18 +11,7 @@ use folkmoot_model::scenario::Parameter;
 /// Columns.
 const HEADER: [&str; 9] = ["metric", "input", "measure", "estimate", "low", "high", "method", "n", "at"];
 
-/// The table, one estimate a row.
-///
-/// | column | what it holds |
-/// |---|---|
-/// | `metric` | id of the metric |
-/// | `input` | path of the input; empty for what concerns the dice |
-/// | `measure` | `mu_star`, `mu`, `sigma` (Morris: mean size, mean and spread of the elementary effects, in units of the metric over the whole range of the input); `total_order`, `first_order` (Sobol': share of the variance, with the other inputs and alone); `pawn` (mean distance between the distribution of the metric in a slice of the input and everywhere, 0 to 1), `prcc` (partial rank correlation, the other inputs held, -1 to 1), `prcc_together` (the same of an input that moves together with others, which are not held: it is that of all of them); `floor`, `prcc_floor` (what `mu_star`, `total_order`, `pawn` or the size of `prcc` goes beyond for no input without influence, in 19 of 20 studies); `dice_share` (share of the variance of single runs that the dice make); `noise_share` (share of the variance between the means of rows that the dice have left there) |
-/// | `estimate` | its value; shares 0 to 1, never clipped |
-/// | `low`, `high` | 95 % interval; empty for a floor, and where there are too few rows |
-/// | `method` | how interval or floor was made: `bootstrap` (quantiles of 1000 resamples of walks, blocks or rows), `bootstrap_sd` (1.96 standard deviations of them), `pairs` (differences between replicates under the same dice), `shuffles` (1000 random orders), `moments` (sums of squares, without an interval) |
-/// | `n` | walks, blocks or rows with values, on which it rests |
-/// | `at` | values of the axes that stay; empty where none varies besides |
+/// The table of a sweep, one estimate a row. `docs/reference/result-files.md` defines the columns.
 pub fn sensitivity(answer: &Sensitivity) -> Vec<u8> {
     let rows = answer.findings.iter().flat_map(|finding| {
         finding.estimates.iter().map(|estimate| {

@@ -14,7 +14,7 @@ fn said(verb: &str, args: &[&str]) -> String {
     for (name, text) in [("present.toml", FOUNDATION), ("leaves.toml", &leaves)] {
         fs::write(folder.path().join(name), text).expect("the file can be written");
     }
-    let runs = if verb == "brief" { &["--quick", "--trials", "100"][..] } else { &["--replicates", "100"] };
+    let runs = if verb == "brief" { &["--quick", "--replicates", "100"][..] } else { &["--replicates", "100"] };
     let mut command = Command::new(env!("CARGO_BIN_EXE_folkmoot"));
     command.current_dir(&folder).args([verb, "present.toml"]).args(args).args(runs).env("FOLKMOOT_BROWSER", "none");
     let done = command.output().expect("the program starts");

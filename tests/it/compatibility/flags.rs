@@ -1,100 +1,111 @@
-//! Every argument and flag of commit 4d92d106 is still offered, with its short form, value name and listed values.
+//! Every argument and flag of commit 4d92d106 is still accepted, with its short form and listed values.
 
+use crate::cli::{Place, code, stderr, stdout};
+use crate::stored::exits;
 use std::collections::BTreeMap;
-use std::process::Command;
 
 /// One line per argument: `SUBCOMMAND SYNTAX`, then `(-s)` for a short form and `= a|b` for listed values.
 const RELEASED: &str = include_str!("flags-4d92d106.txt");
 
-#[derive(Debug)]
-struct Argument {
-    /// As the help writes it: `<SCENARIO>`, `--out <DIR>`, `--experiment [<PATH>]`.
-    syntax: String,
-    short: Option<String>,
-    values: Vec<String>,
+/// A valid value for each name of a value for which `100` is not one.
+const VALUES: [(&str, &str); 9] = [
+    ("<SHARE>", "0.1"),
+    ("<PATH=VALUE>", "a=1"),
+    ("<NAME:PATH=VALUE>", "b:a=1"),
+    ("<KEY=COLUMN,...>", "tokens=Balance"),
+    ("<I/N>", "0/2"),
+    ("<KIND,...>", "map,front"),
+    ("<ID[:up|:down],ID[:up|:down]>", "a:up,b:down"),
+    ("<METRIC > VALUE>", "exits>1"),
+    ("<TIME>", "12:00:00"),
+];
+
+/// The subcommand, the former flag and its present name.
+const RENAMED: [(&str, &str, &str); 11] = [
+    ("brief", "--trials", "--replicates"),
+    ("summarize", "--metric", "--metrics"),
+    ("sensitivity", "--metric", "--metrics"),
+    ("plot", "--metric", "--metrics"),
+    ("trace", "--party", "--member"),
+    ("replay", "--party", "--member"),
+    ("stress", "--runs", "--search-runs"),
+    ("stress", "--no-changes", "--no-mitigations"),
+    ("sensitivity", "--all", "--all-parameters"),
+    ("power", "--file", "--table"),
+    ("check", "--dead", "--unused"),
+];
+
+fn released() -> BTreeMap<&'static str, Vec<&'static str>> {
+    let mut released: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+    for line in RELEASED.lines() {
+        let (subcommand, argument) = line.split_once(' ').expect("a subcommand and an argument");
+        released.entry(subcommand).or_default().push(argument);
+    }
+    assert_eq!(released.len(), 29);
+    released
 }
 
-impl Argument {
-    fn from_list(line: &str) -> Argument {
-        let (line, values) = line
-            .split_once(" = ")
-            .map_or((line, Vec::new()), |(line, values)| (line, values.split('|').map(String::from).collect()));
-        let short = line.strip_suffix(')').and_then(|line| line.split_once(" ("));
-        Argument {
-            syntax: short.map_or(line, |(syntax, _)| syntax).to_owned(),
-            short: short.map(|(_, short)| short.to_owned()),
-            values,
-        }
+/// Returns each way to give a flag: by its long and short form, with each listed value, and without a value that is optional.
+fn uses(flag: &str) -> Vec<Vec<&str>> {
+    if let Some((long, short)) = flag.strip_suffix(')').and_then(|flag| flag.split_once(" (")) {
+        return vec![vec![long], vec![short]];
     }
-
-    /// Parses one entry of the short help, without its indentation.
-    fn from_help(entry: &str) -> Argument {
-        let head = entry.split("  ").next().unwrap_or_default().trim_end();
-        let (short, syntax) = head
-            .split_once(", --")
-            .map_or((None, head.to_owned()), |(short, long)| (Some(short.to_owned()), format!("--{long}")));
-        let text = entry.split_whitespace().collect::<Vec<_>>().join(" ");
-        let listed = text.split_once("[possible values: ").and_then(|(_, rest)| rest.split_once(']'));
-        Argument {
-            syntax,
-            short,
-            values: listed.map_or(Vec::new(), |(values, _)| values.split(", ").map(String::from).collect()),
-        }
+    let Some((long, value)) = flag.split_once(' ') else { return vec![vec![flag]] };
+    if let Some((_, listed)) = value.split_once(" = ") {
+        return listed.split('|').map(|value| vec![long, value]).collect();
     }
-
-    fn is_positional(&self) -> bool {
-        !self.syntax.starts_with('-')
-    }
-
-    fn accepts_all_of(&self, old: &Argument) -> bool {
-        let keeps_values = old.values.iter().all(|value| self.values.contains(value));
-        [old.syntax.clone(), format!("{}...", old.syntax)].contains(&self.syntax)
-            && (old.short.is_none() || self.short == old.short)
-            && keeps_values
-    }
+    let valid = VALUES.iter().find(|(name, _)| *name == value).map_or("100", |(_, valid)| valid);
+    [vec![long, valid]].into_iter().chain(value.starts_with('[').then(|| vec![long])).collect()
 }
 
-/// Returns the arguments that `-h` lists for a subcommand, in order.
-fn offered(subcommand: &str) -> Vec<Argument> {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_folkmoot"));
-    let output = command.args((subcommand != "(top)").then_some(subcommand)).arg("-h").output().expect("the program starts");
-    assert!(output.status.success(), "{subcommand}: {output:?}");
-    let mut entries: Vec<String> = Vec::new();
-    for line in String::from_utf8_lossy(&output.stdout).lines() {
-        let text = line.trim_start();
-        // Entries are indented by two or six spaces, and the lines that continue them by more.
-        match (line.len() - text.len(), entries.last_mut()) {
-            (2 | 6, _) if text.starts_with(['-', '<', '[']) => entries.push(text.to_owned()),
-            (7.., Some(entry)) => entry.push_str(line),
-            _ => {}
-        }
-    }
-    entries.iter().map(|entry| Argument::from_help(entry)).collect()
+/// Parses the words, which `-h` keeps from being carried out. Returns the help, or the error.
+fn parse(place: &Place, subcommand: &str, words: &[&str]) -> Result<String, String> {
+    let line = [&[subcommand][..usize::from(subcommand != "(top)")], words, &["-h"]].concat();
+    let done = place.folkmoot(&line);
+    if code(&done) == 0 { Ok(stdout(&done)) } else { Err(format!("{line:?}: {}", stderr(&done))) }
 }
 
 #[test]
-fn every_released_argument_is_still_offered() {
-    let mut released: BTreeMap<&str, Vec<Argument>> = BTreeMap::new();
-    for line in RELEASED.lines() {
-        let (subcommand, argument) = line.split_once(' ').expect("a subcommand and an argument");
-        released.entry(subcommand).or_default().push(Argument::from_list(argument));
+fn every_released_flag_is_still_parsed() {
+    let (place, mut broken) = (Place::new().with_plots("all"), Vec::new());
+    for (subcommand, arguments) in released() {
+        let uses = arguments.into_iter().filter(|argument| argument.starts_with('-')).flat_map(uses);
+        broken.extend(uses.filter_map(|words| parse(&place, subcommand, &words).err()));
     }
-    assert_eq!(released.len(), 29);
-    let mut broken = Vec::new();
-    for (subcommand, arguments) in released {
-        let (positionals, flags): (Vec<_>, Vec<_>) = offered(subcommand).into_iter().partition(Argument::is_positional);
-        let mut positionals = positionals.iter();
-        for old in arguments {
-            let is_kept = if old.is_positional() {
-                positionals.next().is_some_and(|new| new.accepts_all_of(&old))
-            } else {
-                flags.iter().any(|new| new.accepts_all_of(&old))
-            };
-            broken.extend((!is_kept).then(|| format!("{subcommand}: {old:?}")));
+    assert!(broken.is_empty(), "{}", broken.join("\n"));
+    // `-h` must not hide an unknown flag, a value that is not listed, or a value that is no longer taken.
+    for words in [&["--trials", "100"][..], &["--plots", "jpeg"], &["small.toml", "--force", "100"]] {
+        assert!(parse(&place, "run", words).is_err(), "{words:?}");
+    }
+}
+
+#[test]
+fn every_released_positional_argument_keeps_its_place() {
+    let place = Place::new().with_plots("all");
+    for (subcommand, arguments) in released() {
+        let help = parse(&place, subcommand, &[]).expect("there is help");
+        let entries = help.lines().filter_map(|line| line.strip_prefix("  ")).filter(|entry| entry.starts_with(['<', '[']));
+        let mut offered = entries.filter_map(|entry| entry.split("  ").next());
+        for old in arguments.into_iter().filter(|argument| !argument.starts_with('-')) {
+            let (syntax, listed) = old.split_once(" = ").unwrap_or((old, ""));
+            let new = offered.next().unwrap_or_default();
+            assert!(new == syntax || new == format!("{syntax}..."), "{subcommand}: {old} is now `{new}`");
+            listed.split_terminator('|').for_each(|value| assert_eq!(parse(&place, subcommand, &[value]).err(), None));
         }
-        broken.extend(
-            positionals.filter(|new| new.syntax.starts_with('<')).map(|new| format!("{subcommand}: now requires {new:?}")),
-        );
+        assert_eq!(offered.find(|new| new.starts_with('<')), None, "{subcommand} requires more arguments");
     }
-    assert!(broken.is_empty(), "{broken:#?}");
+}
+
+#[test]
+fn a_former_flag_is_hidden_and_means_its_present_name() {
+    let place = Place::new().with_plots("all");
+    for (subcommand, old, new) in RENAMED {
+        let help = exits(&place, &format!("{subcommand} --help"), 0);
+        let words = Vec::from_iter(help.split(|letter: char| letter != '-' && !letter.is_ascii_lowercase()));
+        assert!(words.contains(&new) && !words.contains(&old), "{subcommand} {old}");
+        // The error for a value that cannot be there, or for a missing one, names the flag by its present name.
+        let takes_value = help.contains(&format!("{new} <"));
+        let error = exits(&place, &format!("{subcommand} {old}{}", if takes_value { "" } else { "=1" }), 2);
+        assert!(error.contains(&format!("--> {new}")), "{error}");
+    }
 }

@@ -27,7 +27,7 @@ fn an_assembly_with_a_treasurer_does_not_read_as_ruled_by_it() {
     for args in [
         &["run", "club.toml", "--replicates", "2"][..],
         &["power", "club.toml", "--replicates", "2"],
-        &["brief", "club.toml", "--with", "twin:title='Twin'", "--quick", "--trials", "20"],
+        &["brief", "club.toml", "--with", "twin:title='Twin'", "--quick", "--replicates", "20"],
     ] {
         let done = place.folkmoot(args);
         assert_eq!(code(&done), 0, "{}", stderr(&done));
@@ -62,7 +62,7 @@ fn a_board_that_one_funder_fills_earns_no_credit_for_power() {
     ] {
         std::fs::write(place.path(&format!("{name}.toml")), text(&people, &[stage], rest)).expect("it can be written");
     }
-    let done = place.folkmoot(&["brief", "direct.toml", "board.toml", "--quick", "--trials", "40", "--json"]);
+    let done = place.folkmoot(&["brief", "direct.toml", "board.toml", "--quick", "--replicates", "40", "--json"]);
     let brief: serde_json::Value = serde_json::from_slice(&done.stdout).unwrap_or_else(|_| panic!("{}", stderr(&done)));
     let title = brief["page"]["finding"].as_str().expect("a title");
     assert!(!title.contains("evenly") && !title.contains("teams"), "{title}");
@@ -74,8 +74,16 @@ fn a_brief_describes_the_rules_for_spending_however_large_the_unpaid_decisions_a
     let place = Place::new();
     let scenario = club(&MOTIONS.replace("size = 1 }", "size = 90_000 }"), "executive = { body = 'a' }");
     std::fs::write(place.path("club.toml"), scenario).expect("it can be written");
-    let page =
-        stdout(&place.folkmoot(&["brief", "club.toml", "--with", "twin:title='Twin'", "--quick", "--trials", "20", "--json"]));
+    let page = stdout(&place.folkmoot(&[
+        "brief",
+        "club.toml",
+        "--with",
+        "twin:title='Twin'",
+        "--quick",
+        "--replicates",
+        "20",
+        "--json",
+    ]));
     assert!(page.contains("The office decides alone") && page.contains("Policy decisions have other rules."), "{page}");
 }
 
@@ -83,7 +91,7 @@ fn a_brief_describes_the_rules_for_spending_however_large_the_unpaid_decisions_a
 fn a_brief_of_the_three_steps_says_that_delegating_brings_much_of_the_gain() {
     let files = ["funder_control", "funder_approval", "partnership"]
         .map(|name| format!("{}/scenarios/{name}.toml", env!("CARGO_MANIFEST_DIR")));
-    let args = [&["brief"][..], &files.each_ref().map(String::as_str), &["--honest", "--quick", "--trials", "60"]].concat();
+    let args = [&["brief"][..], &files.each_ref().map(String::as_str), &["--honest", "--quick", "--replicates", "60"]].concat();
     let said = stdout(&Place::new().folkmoot(&args));
     assert!(said.contains("Much of the gain comes with \u{2018}Funders approve large requests\u{2019} too"), "{said}");
 }

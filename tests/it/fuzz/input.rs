@@ -160,7 +160,7 @@ impl Material {
         let table = mutate(c, REGISTER, &Pool::of([REGISTER].into_iter()));
         if c.chance(0.2) {
             let table = table.replace("tokens", "weight");
-            return Input { files: vec![file("members.csv", &table)], steps: vec![line("power --file members.csv")] };
+            return Input { files: vec![file("members.csv", &table)], steps: vec![line("power --table members.csv")] };
         }
         let files = vec![
             file("input.toml", HOLDERS),

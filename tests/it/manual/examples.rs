@@ -1,7 +1,7 @@
 //! Runs the examples of a page, in a folder of its own that has a copy of `scenarios`.
 //!
 //! A code block with `file=NAME` after its language is saved as that file. In a `console` block, each line that starts with `$ ` is run
-//! by the shell, and is followed by what it prints.
+//! by the shell, with the lines that a final backslash joins to it, and is followed by what it prints.
 #![cfg(all(unix, feature = "plots", feature = "parquet"))]
 
 use super::{files, read};
@@ -40,7 +40,7 @@ fn check(page: &Path) -> usize {
         if let Some((_, name)) = info.split_once(" file=") {
             fs::write(folder.path().join(name), &block).expect("the file can be written");
         } else if info == "console" {
-            let commands: Vec<&str> = block.lines().filter_map(|line| line.strip_prefix("$ ")).collect();
+            let commands = commands(&block);
             n_commands += commands.len();
             block = commands.iter().flat_map(|command| [format!("$ {command}\n"), run(command, folder.path())]).collect();
         }
@@ -48,6 +48,17 @@ fn check(page: &Path) -> usize {
     }
     expect_file![format!("../../../{}", page.display())].assert_eq(&expected);
     n_commands
+}
+
+fn commands(block: &str) -> Vec<String> {
+    let mut commands: Vec<String> = Vec::new();
+    for line in block.lines() {
+        match commands.last_mut() {
+            Some(last) if last.ends_with('\\') => *last = format!("{last}\n{line}"),
+            _ => commands.extend(line.strip_prefix("$ ").map(str::to_owned)),
+        }
+    }
+    commands
 }
 
 fn run(command: &str, folder: &Path) -> String {

@@ -2,7 +2,9 @@
 //! the output of their examples and the generated reference.
 
 mod examples;
+mod experiments;
 mod reference;
+mod tables;
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -33,14 +35,23 @@ fn the_readme_is_short_and_gives_the_two_commands_exactly() {
     }
 }
 
+/// Returns whether the target of a link exists, with the heading that it names.
+fn is_there(page: &Path, target: &str) -> bool {
+    let Some((file, anchor)) = target.split_once('#') else { return page.with_file_name(target).exists() };
+    let text = fs::read_to_string(if file.is_empty() { page.to_owned() } else { page.with_file_name(file) }).unwrap_or_default();
+    let is_dropped = |letter: char| !letter.is_alphanumeric() && !" -_".contains(letter);
+    let mut headings = text.lines().filter(|line| line.starts_with('#')).map(|line| line.replace(is_dropped, ""));
+    headings.any(|heading| heading.trim().replace(' ', "-").to_lowercase() == anchor)
+}
+
 #[test]
 fn every_link_leads_to_a_file_and_the_index_lists_every_page() {
     let (pages, index) = (files(Path::new("docs"), "md"), read("docs/README.md"));
     let mut broken = Vec::new();
     for page in pages.iter().cloned().chain(["README.md", "CONTRIBUTING.md", "CHANGELOG.md"].map(PathBuf::from)) {
         let text = read(&page);
-        let targets = text.split("](").skip(1).filter_map(|rest| rest.split([')', '#']).next());
-        let missing = targets.filter(|target| !target.contains("://") && !page.with_file_name(target).exists());
+        let targets = text.split("](").skip(1).filter_map(|rest| rest.split(')').next());
+        let missing = targets.filter(|target| !target.contains("://") && !is_there(&page, target));
         broken.extend(missing.map(|target| format!("{}: {target}", page.display())));
     }
     let names = pages.iter().filter_map(|page| Some(page.strip_prefix("docs").ok()?.to_str()?.replace('\\', "/")));

@@ -4,13 +4,14 @@ use crate::cli::trace_text::wrapped_after;
 use clap::Command;
 
 /// Headings, each with its commands in the order of the listing.
-const COMMAND_GROUPS: [(&str, &[&str]); 6] = [
-    ("Write a scenario", &["serve", "new", "edit", "rules", "check", "explain"]),
-    ("Run simulations", &["run", "compare", "stress", "trace", "sweep", "merge"]),
-    ("Analyse", &["power", "brief", "summarize", "sensitivity", "discover", "plot", "metrics"]),
-    ("Use a real voting record", &["import", "recount", "fit", "backtest"]),
-    ("Reproduce and validate", &["replay", "verify", "validate"]),
-    ("Set up the shell", &["completions", "man"]),
+const COMMAND_GROUPS: [(&str, &[&str]); 7] = [
+    ("Start", &["serve", "new"]),
+    ("Write a scenario", &["edit", "rules", "check", "explain"]),
+    ("Evaluate rule sets", &["run", "power", "compare", "brief", "stress", "trace"]),
+    ("Run experiments", &["sweep", "merge", "summarize", "sensitivity", "discover", "plot"]),
+    ("Use a voting record", &["import", "recount", "fit", "backtest"]),
+    ("Reproduce", &["replay", "verify", "validate"]),
+    ("Reference and shell", &["metrics", "completions", "man"]),
 ];
 
 /// Replaces clap's flat list of commands, which cannot have headings, with one list per group.

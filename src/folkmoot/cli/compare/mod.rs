@@ -85,7 +85,7 @@ pub struct Args {
     #[command(flatten)]
     sets: EditOptions,
     /// Metrics to compare [default: all organisation-wide metrics, and the wait by kind of decision]
-    #[arg(long, value_name = "ID,...", value_delimiter = ',')]
+    #[arg(long, alias = "metric", value_name = "ID,...", value_delimiter = ',')]
     metrics: Vec<String>,
     /// Show every metric, not only the ten that differ most
     #[arg(long)]

@@ -190,7 +190,7 @@ fn votes_hint(text: &str) -> &'static str {
             "votes cannot be negative: write `0`, or leave the seat out"
         }
         _ if text.contains(['.', ',']) && !text.contains(char::is_alphabetic) => SCALE_HINT,
-        _ if text.bytes().all(|byte| byte.is_ascii_digit()) => "put larger numbers in a table: `--file shares.csv`",
+        _ if text.bytes().all(|byte| byte.is_ascii_digit()) => "put larger numbers in a table: `--table shares.csv`",
         _ => DIGITS_HINT,
     }
 }

@@ -24,7 +24,7 @@ Examples:
   folkmoot power --weights France=4,Italy=4,Luxembourg=1 --quota '> 50%'
   folkmoot power --weights 5,4,3 --quota 8 --out power.svg
   printf 'name,weight\\nAda,5\\nBen,4\\nCy,3\\n' > shares.csv
-  folkmoot power --file shares.csv --quota 2/3 --json
+  folkmoot power --table shares.csv --quota 2/3 --json
   folkmoot new partnership
   folkmoot power partnership.toml                balance of power, then by route and by stage
   folkmoot power partnership.toml --out power/   whole_way.csv, power.csv by stage, plots
@@ -80,13 +80,13 @@ pub struct Args {
     #[command(flatten)]
     sets: EditOptions,
     /// Votes of each seat, as whole numbers with optional names
-    #[arg(long, value_name = "[NAME=]N,...", allow_hyphen_values = true, conflicts_with_all = ["scenario", "file"])]
+    #[arg(long, value_name = "[NAME=]N,...", allow_hyphen_values = true, conflicts_with_all = ["scenario", "table"])]
     weights: Option<String>,
     /// A table of members (.csv, .xlsx or .ods) with their `tokens` or `weight`, or an export of holders
-    #[arg(long, value_name = "FILE.csv", conflicts_with = "scenario")]
-    file: Option<PathBuf>,
-    /// The columns of `--file` to read: `tokens=Balance`, `name=Holder`
-    #[arg(long, value_name = "KEY=COLUMN,...", value_delimiter = ',', value_parser = input::parse_column, requires = "file")]
+    #[arg(long, alias = "file", value_name = "FILE.csv", conflicts_with = "scenario")]
+    table: Option<PathBuf>,
+    /// The columns of `--table` to read: `tokens=Balance`, `name=Holder`
+    #[arg(long, value_name = "KEY=COLUMN,...", value_delimiter = ',', value_parser = input::parse_column, requires = "table")]
     columns: Vec<(String, String)>,
     /// Names of the seats, in the order of `--weights`
     #[arg(long, value_name = "NAME,...", requires = "weights")]
@@ -129,14 +129,14 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
 }
 
 fn run_on_weights(args: &Args) -> Result<ExitCode, Failure> {
-    let given = match (&args.weights, &args.file) {
+    let given = match (&args.weights, &args.table) {
         (Some(weights), _) => {
             (input::parse_weights(weights, args.names.as_deref())?, quota::VoteUnit { parts: 1_u8.into(), places: 0 })
         }
         (None, Some(file)) => input::read_table(file, &args.columns)?,
         (None, None) => {
             let hint = "`folkmoot power --weights 5,4,3 --quota 8`, or `folkmoot power partnership.toml`";
-            return Err(Failure::wrong("the command line", "neither", "`--weights`, `--file` or a scenario", hint));
+            return Err(Failure::wrong("the command line", "neither", "`--weights`, `--table` or a scenario", hint));
         }
     };
     let sheet = input::compute_sheet(given, args.quota.as_deref(), args.seed.unwrap_or(DEFAULT_SEED))?;
@@ -170,7 +170,7 @@ fn default_replicates(scenario: &Scenario) -> u64 {
 /// Returns the command that reproduces the result, without `--out`.
 fn reproducing_command(args: &Args) -> String {
     let line = Line::new("power").words(args.scenario.as_deref().map(file_name)).sets(&args.sets);
-    let line = line.option("--file", args.file.as_deref().map(file_name)).option("--weights", &args.weights);
+    let line = line.option("--table", args.table.as_deref().map(file_name)).option("--weights", &args.weights);
     let line = line.option("--columns", args.columns.iter().map(|(known, heading)| format!("{known}={heading}")));
     line.option("--names", &args.names).option("--quota", &args.quota).option("--seed", args.seed).0
 }

@@ -16,7 +16,7 @@ pub struct TraceFilter {
     #[arg(long, value_name = "P", conflicts_with = "party")]
     pub proposal: Option<String>,
     /// Show only this member, in full detail
-    #[arg(long, value_name = "X")]
+    #[arg(long = "member", alias = "party", value_name = "NAME")]
     pub party: Option<String>,
     /// First day to show [default: 0]
     #[arg(long, value_name = "DAY")]
@@ -125,7 +125,7 @@ fn trace_header(scenario: &Scenario, replicate: u64, narrow: &TraceFilter, span:
         text += &format!("Metrics exclude the first {days} (warm-up).\n");
     }
     let hint = match (&narrow.proposal, &narrow.party) {
-        (None, None) => "Days without events are omitted. Filter with --proposal, --party, --from and --to, or use --json.",
+        (None, None) => "Days without events are omitted. Filter with --proposal, --member, --from and --to, or use --json.",
         _ => "Days without matching events are omitted.",
     };
     text + hint + "\n\n"
@@ -158,7 +158,7 @@ fn parse_focus(narrow: &TraceFilter, names: &Names) -> Result<Focus, Failure> {
         return Ok(Focus::Party(party));
     }
     let scenario = names.scenario;
-    let wrong = |hint: &str| Failure::wrong("--party", &format!("`{name}`"), "a member of the scenario", hint);
+    let wrong = |hint: &str| Failure::wrong("--member", &format!("`{name}`"), "a member of the scenario", hint);
     let Some(group) = scenario.groups.iter().find(|group| group.name == *name) else {
         return Err(wrong(&suggest_name(name, &Vec::from_iter(scenario.groups.iter().map(|group| group.name_of(0))))));
     };

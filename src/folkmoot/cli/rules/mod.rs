@@ -1,5 +1,7 @@
-//! `folkmoot rules`: looks up and searches the scenario keys, from the catalogue that the scenario reader defines.
+//! `folkmoot rules`: looks up and searches the scenario keys, from the catalogue that the scenario reader defines, and the
+//! keys of an experiment.
 
+mod experiment;
 mod search;
 mod text;
 
@@ -18,9 +20,10 @@ Examples:
   folkmoot rules meets.quorum    only the quorum of a meeting
   folkmoot rules sortition       the rule that this example scenario demonstrates
   folkmoot rules multisig        the keys that model an everyday word
+  folkmoot rules experiment      the keys of an experiment file, such as `levers`
   folkmoot rules vote --json     [{term: {path, meaning, default, forms, ...}, examples}, ...]";
 
-/// Look up or search the rules and keys of a scenario, with examples
+/// Look up or search the rules and keys of a scenario or an experiment, with examples
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
@@ -70,6 +73,11 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         let text = || text::render_pages(&named) + &text::key_list("See also", &others);
         return Output::new(args.json, text, || json_entries(&named, None)).print();
     }
+    let of_experiment = experiment::look_up(&name);
+    if found.related.is_empty() && !of_experiment.is_empty() {
+        let text = || experiment::render(&of_experiment) + &text::key_list("Scenario keys that mention it", &found.mentions);
+        return Output::new(args.json, text, || json_entries(&[&of_experiment[..], &found.mentions].concat(), None)).print();
+    }
     let terms = [found.related.as_slice(), found.mentions.as_slice()].concat();
     if terms.is_empty() {
         return Err(unknown_term_error(&name));
@@ -107,7 +115,7 @@ fn unknown_term_error(name: &str) -> Failure {
     let (terms, word) = (CATALOGUE.descendants(), name.rsplit('.').next().unwrap_or(name).to_lowercase());
     let examples = || key_examples::source_presets().filter(|preset| preset.tag("key").is_some());
     let keys = terms.iter().map(|term| term.name.as_str()).chain(KEY_ALIASES.map(|(word, _)| word));
-    let keys = keys.chain(search::everyday_words());
+    let keys = keys.chain(search::everyday_words()).chain(experiment::top_level_keys());
     // Among so many words, one that merely ends alike is a rhyme and no slip.
     let is_alike = |key: &&str| {
         key.chars().next() == word.chars().next() || key.contains(&word) || strsim::damerau_levenshtein(key, &word) <= 1

@@ -74,5 +74,5 @@ pub fn run_on_experiment(args: &Args) -> Result<ExitCode, Failure> {
 }
 
 fn reproducing_command(target: &Path, metrics: &[String]) -> Line {
-    Line::new("sensitivity").words([target.display()]).option("--metric", metrics)
+    Line::new("sensitivity").words([target.display()]).list("--metrics", metrics)
 }

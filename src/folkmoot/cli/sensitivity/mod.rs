@@ -22,14 +22,14 @@ Examples:
   folkmoot new morris_partnership                               an experiment and partnership.toml
   folkmoot sensitivity morris_partnership.toml --replicates 4   sweep, then analyse
   folkmoot sensitivity output/morris_partnership                analyse a finished sweep
-  folkmoot sensitivity output/morris_partnership --metric drained_share --metric exits
+  folkmoot sensitivity output/morris_partnership --metrics drained_share,exits
   folkmoot sensitivity partnership.toml                         which default values matter
-  folkmoot sensitivity partnership.toml --all --replicates 10   and which values in the file
+  folkmoot sensitivity partnership.toml --all-parameters --replicates 10   and those in the file
   folkmoot sensitivity partnership.toml --rules                 which rule to change first
-  folkmoot sensitivity partnership.toml --rules --metric drained_share   to reduce theft
+  folkmoot sensitivity partnership.toml --rules --metrics drained_share   to reduce theft
 
 With --rules, only rules are changed, one at a time: windows, quorums, majorities, objections needed,
-limits, meetings, who may propose. The first --metric is the goal [default: decision_quality]. The six most
+limits, meetings, who may propose. The first metric is the goal [default: decision_quality]. The six most
 promising changes are measured again on five times as many new runs. The results go to sensitivity.csv in
 output/SCENARIO-rules (measure: final, screening; input and at: in the format of --set). With --json:
 {scenario, seed, replicates, model_version, text, metrics: [id], n_stalling, runs_failed, finalists
@@ -92,7 +92,7 @@ pub struct Args {
     #[arg(value_name = "DIR|EXPERIMENT|SCENARIO")]
     target: PathBuf,
     /// Metric ids, comma-separated or repeated [default: those that the experiment reports]
-    #[arg(long = "metric", value_name = "ID", value_delimiter = ',')]
+    #[arg(long, alias = "metric", value_name = "ID,...", value_delimiter = ',')]
     metrics: Vec<String>,
     /// Replicates of each design point [default: from the experiment; 20 for a scenario]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..=MOST_RUNS))]
@@ -110,10 +110,10 @@ pub struct Args {
     #[arg(long)]
     force: bool,
     /// Also vary the parameters that the scenario sets explicitly
-    #[arg(long)]
-    all: bool,
+    #[arg(long, alias = "all")]
+    all_parameters: bool,
     /// Change only the rules of a scenario, and report which to change first
-    #[arg(long, conflicts_with = "all")]
+    #[arg(long, conflicts_with = "all_parameters")]
     rules: bool,
     #[command(flatten)]
     sets: EditOptions,
@@ -134,7 +134,8 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         let Some((option, _)) = given.iter().find(|(_, given)| *given) else { return Ok(()) };
         Err(Failure::wrong("the command line", &format!("`{option}` and {what}"), &format!("{what} without this option"), hint))
     };
-    let of_scenario = [("--all", args.all), ("--rules", args.rules), (args.sets.first_flag(), !args.sets.is_empty())];
+    let of_scenario =
+        [("--all-parameters", args.all_parameters), ("--rules", args.rules), (args.sets.first_flag(), !args.sets.is_empty())];
     if args.target.is_dir() {
         let hint = "omit the option: it does not apply to results that already exist";
         reject("a folder", &of_scenario, hint)?;
@@ -142,7 +143,8 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         return folder::run_on_folder(args, &args.target);
     }
     if is_experiment(&args.target) {
-        let hint = "`--all`, `--rules` and `--set` apply only to a scenario; edit the experiment or its scenario instead";
+        let hint =
+            "`--all-parameters`, `--rules` and `--set` apply only to a scenario; edit the experiment or its scenario instead";
         reject("an experiment", &of_scenario, hint)?;
         return folder::run_on_experiment(args);
     }

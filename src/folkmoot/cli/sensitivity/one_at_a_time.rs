@@ -27,10 +27,11 @@ pub fn run_tornado(args: &Args) -> Result<ExitCode, Failure> {
     // Only this way of loading reports warnings.
     scenario::load(&args.target, &edits)?;
     let (scenario, numbers) = Scenario::load_with_parameters(&args.target, &edits)?;
-    let assumptions: Vec<Parameter> = numbers.into_iter().filter(|parameter| args.all || !parameter.by_author).collect();
+    let assumptions: Vec<Parameter> =
+        numbers.into_iter().filter(|parameter| args.all_parameters || !parameter.by_author).collect();
     if assumptions.is_empty() {
         let (place, found) = (args.target.display().to_string(), "none: the scenario sets them all");
-        let hint = "`--all` also varies the parameters that the scenario sets";
+        let hint = "`--all-parameters` also varies the parameters that the scenario sets";
         return Err(Failure::wrong(&place, found, "parameters left at their defaults", hint));
     }
     let metrics = &validated_metrics(args, &scenario)?;
@@ -40,7 +41,7 @@ pub fn run_tornado(args: &Args) -> Result<ExitCode, Failure> {
     run_options::install_handlers();
     let found = with_variant_bar(|seen| tornado(&request, &run_options::STOP, seen))?.ok_or_else(run_options::nothing_written)?;
     let (report, command) = (TornadoReport { request, found }, reproducing_command(args, &scenario, replicates));
-    Output::new(args.json, || tornado_text::render(&report, args.all, &command), || &report)
+    Output::new(args.json, || tornado_text::render(&report, args.all_parameters, &command), || &report)
         .file(SENSITIVITY, estimates::tornado(&report.found, &assumptions))
         .picture("tornado", tornado_chart::picture(&report, &command))
         .deliver(&out, &out.join(SENSITIVITY))?;
@@ -69,7 +70,7 @@ pub fn run_rule_changes(args: &Args) -> Result<ExitCode, Failure> {
     Ok(ExitCode::from(if report.found.runs_failed > 0 { 3 } else { 0 }))
 }
 
-/// Checks that the scenario has the metrics named by `--metric`, and returns them, or the default ones if none is named.
+/// Checks that the scenario has the metrics named by `--metrics`, and returns them, or the default ones if none is named.
 fn validated_metrics(args: &Args, scenario: &Scenario) -> Result<Vec<String>, Failure> {
     let columns = Columns::of(scenario);
     let known: Vec<&str> = columns.all().map(|column| column.id.as_str()).collect();
@@ -97,6 +98,7 @@ fn output_folder(args: &Args, scenario: &Scenario, suffix: &str) -> Result<PathB
 /// Returns the command that reproduces the analysis.
 fn reproducing_command(args: &Args, scenario: &Scenario, replicates: u64) -> String {
     let file = file_name(&args.target);
-    let line = Line::new("sensitivity").words([file]).sets(&args.sets).flag("--all", args.all).option("--metric", &args.metrics);
+    let line = Line::new("sensitivity").words([file]).sets(&args.sets).flag("--all-parameters", args.all_parameters);
+    let line = line.list("--metrics", &args.metrics);
     line.flag("--rules", args.rules).option("--seed", [scenario.seed]).option("--replicates", [replicates]).0
 }

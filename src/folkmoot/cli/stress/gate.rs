@@ -25,7 +25,7 @@ impl<'a> Renderer<'a> {
             caveat += &format!(" Only these moves were allowed: {}.", self.terms.moves.join(", "));
         }
         if self.terms.runs < SearchOptions::usual(self.scenario).runs {
-            caveat += " With fewer `--runs` than the default, a broken limit may appear to hold.";
+            caveat += " With fewer `--search-runs` than the default, a broken limit may appear to hold.";
         }
         let text = format!("{}: {n_held} of {} limits hold\n{each}\n{}", report.scenario, rulings.len(), paragraph(&caveat, ""));
         let output = self.report_output(report, text);

@@ -26,15 +26,16 @@ use text::Renderer;
 const EXAMPLES: &str = "\
 Examples:
   folkmoot new partnership
-  folkmoot stress partnership.toml --runs 1500   find attacks and mitigations
-  folkmoot stress partnership.toml --runs 1500 --no-changes --goal standstill --out standstill
-  folkmoot stress partnership.toml --runs 1500 --no-changes --out capped \\
+  folkmoot stress partnership.toml --search-runs 1500   find attacks and mitigations
+  folkmoot stress partnership.toml --search-runs 1500 --no-mitigations \\
+      --goal standstill --out standstill
+  folkmoot stress partnership.toml --search-runs 1500 --no-mitigations --out capped \\
       --budget 50000 --set 'prices.insider={ sum = 20_000 }'
   folkmoot new limits
-  folkmoot stress partnership.toml --runs 1500 --gate limits.toml   exit code 4: a limit is broken
+  folkmoot stress partnership.toml --search-runs 1500 --gate limits.toml   exit code 4: not met
 
-`--runs 1500` gives a first look and can miss attacks. The default search is more thorough and takes
-several minutes.
+`--search-runs 1500` gives a first look and can miss attacks. The default search is more thorough
+and takes several minutes.
 
 Goals, and what counts as a successful attack:
   money       more than `captured.drained_above` of all money is stolen (10 % if that is not set)
@@ -75,16 +76,16 @@ pub struct Args {
     moves: Vec<String>,
     /// Approximate number of runs in the attack search; testing rule changes takes seven times as many, plus about 40 000
     /// [default: about 40 000, fewer for large organisations]
-    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(100..=10_000_000))]
-    runs: Option<u64>,
+    #[arg(long, alias = "runs", value_name = "N", value_parser = clap::value_parser!(u64).range(100..=10_000_000))]
+    search_runs: Option<u64>,
     /// Number of runs for each reported figure
     #[arg(long, value_name = "N", default_value_t = 200, value_parser = clap::value_parser!(u64).range(10..=100_000))]
     replicates: u64,
-    /// Search for attacks only; do not test rule changes
-    #[arg(long)]
-    no_changes: bool,
+    /// Search for attacks only; do not test mitigations
+    #[arg(long, alias = "no-changes")]
+    no_mitigations: bool,
     /// Check the limits in this file instead of reporting attacks and rule changes
-    #[arg(long, value_name = "FILE", conflicts_with_all = ["goal", "budget", "no_changes"])]
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["goal", "budget", "no_mitigations"])]
     gate: Option<PathBuf>,
     #[command(flatten)]
     sets: EditOptions,
@@ -121,9 +122,8 @@ pub(super) const CHECKPOINT_FILE: &str = "stress.partial";
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     args.supervisor.start();
     let scenario = &scenario::load(&args.scenario, &scenario::with_seed(&args.sets, args.seed))?;
-    let runs = args.runs.unwrap_or(SearchOptions::usual(scenario).runs);
-    let terms =
-        &SearchOptions { goal: args.goal, budget: args.budget, moves: args.moves.clone(), runs, replicates: args.replicates };
+    let runs = args.search_runs.unwrap_or(SearchOptions::usual(scenario).runs);
+    let terms = &SearchOptions { goal: args.goal, budget: args.budget, moves: args.moves.clone(), runs, replicates: args.replicates };
     let gate = args.gate.as_deref().map(Gate::read).transpose()?;
     match &gate {
         Some(gate) => gate.limits.iter().try_for_each(|limit| limit.terms(terms).check(scenario))?,
@@ -138,7 +138,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         Checkpoint::open(folder, &Subject { file: CHECKPOINT_FILE, noun: "search", head }, args.resume, |_, _| true)?;
 
     run_options::install_handlers();
-    let changes = if args.no_changes { 0 } else { 7 * runs + 200 * terms.replicates };
+    let changes = if args.no_mitigations { 0 } else { 7 * runs + 200 * terms.replicates };
     let bar = progress::approximate_bar(gate.as_ref().map_or(runs + changes, |gate| runs * gate.limits.len() as u64));
     let progress = |runs: u64| bar.set_position(runs);
     let mut lab = PlanEvaluator::new(scenario, run_options::thread_count(args.threads), &STOP, &progress)?
@@ -155,7 +155,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let preview = |attack: &Attack| bar.suspend(|| messages::say(renderer.render_preview(attack).trim_end()));
     let answer = match &gate {
         Some(gate) => check_limits(&mut lab, scenario, terms, gate).map(|report| renderer.gate_output(&report)),
-        None => search_with_preview(&mut lab, scenario, terms, !args.no_changes, Some(&preview), print_attacks)
+        None => search_with_preview(&mut lab, scenario, terms, !args.no_mitigations, Some(&preview), print_attacks)
             .map(|report| (render_search_output(&renderer, &report), ExitCode::SUCCESS)),
     };
     bar.finish_and_clear();
@@ -183,7 +183,10 @@ fn reproducing_command(args: &Args, file: &Path, scenario: &Scenario, terms: &Se
     let line =
         Line::new("stress").words([file.display()]).sets(&args.sets).option("--gate", args.gate.as_deref().map(Path::display));
     let line = line.option("--goal", goal).option("--budget", terms.budget.map(Money::major)).list("--moves", &terms.moves);
-    let line = line.flag("--no-changes", args.no_changes).option("--seed", [scenario.seed]).option("--runs", [terms.runs]);
+    let line = line
+        .flag("--no-mitigations", args.no_mitigations)
+        .option("--seed", [scenario.seed])
+        .option("--search-runs", [terms.runs]);
     line.option("--replicates", Some(terms.replicates).filter(|n| *n != SearchOptions::usual(scenario).replicates))
 }
 

@@ -176,7 +176,7 @@ impl<'a> Renderer<'a> {
             not_tried += &format!(" Moves excluded or not applicable: {}.", found.moves_not_tried.join(", "));
         }
         if run != all {
-            not_tried += &format!(" {run} of {all} starting plans were simulated; raise `--runs` to try more.");
+            not_tried += &format!(" {run} of {all} starting plans were simulated; raise `--search-runs` to try more.");
         }
         text + &paragraph(&assumed, "") + &paragraph(&format!("{not_tried} A better attack may exist."), "")
     }

@@ -17,7 +17,7 @@ Examples:
   folkmoot summarize grid
   folkmoot summarize grid --by window      averaged over the other levers
   folkmoot summarize grid --baseline 'window=72 hours' --baseline seats=2
-  folkmoot summarize grid --metric all
+  folkmoot summarize grid --metrics all
   folkmoot summarize grid --worlds seats   treat an axis as uncertain, not as a lever
 
 Reads runs.csv (columns point, replicate, status, metrics) and points.csv (point, one column per axis).
@@ -64,7 +64,7 @@ pub struct Args {
     #[arg(long, value_name = "PATH,...", value_delimiter = ',')]
     by: Vec<String>,
     /// Ids of the metrics to report; `all` for every one [default: those that the experiment reports]
-    #[arg(long = "metric", value_name = "ID,...", value_delimiter = ',')]
+    #[arg(long, alias = "metric", value_name = "ID,...", value_delimiter = ',')]
     metrics: Vec<String>,
     /// The setting to compare the others with; give once per axis [default: from the experiment, otherwise the first]
     #[arg(long, value_name = "PATH=VALUE")]

@@ -69,20 +69,10 @@ Examples:
   folkmoot sweep window.toml --shard 1/2 --out parts   the other half
   folkmoot merge parts                    combine the shards
 
-An experiment names a scenario and the axes to vary: [levers] are what designers choose, [worlds] are
-uncertain inputs that nobody controls. An axis is a dotted path with a list of values (which may be tables
-or lists), a range { from = 1, to = 5, step = 2 } or a distribution { uniform = [0.1, 0.6] }. A bound of a
-range or of a uniform distribution may name an axis above it in the same table, by its path or the end of
-its path: { from = 1, to = \"partners.count\", step = 1 }, { uniform = [0.1, \"core.context\"] }.
-
-`scenario = [\"a.toml\", \"b.toml\"]` compares rule sets: the files become the values of the lever `scenario`,
-labelled by their titles. `set = { adversary = \"none\" }` changes every scenario, as --set does in `run`.
-
-Each of the two tables has a design: \"grid\" (the default), \"zip\", { table = \"points.csv\" }, or a sample:
-{ random = { samples = 64 } }, likewise latin_hypercube, sobol and saltelli, or { morris = { walks = 10 } }.
-Every setting of the levers is run in every world, with common random numbers for each replicate.
-`replicates` is a number, or { min = 50, max = 1000, until = { metric = \"captured\",
-half_width = 0.05 } }, which runs each point until its interval is narrow enough at two checks in a row.
+An experiment names a scenario and the axes to vary: [levers] are what designers choose, and
+[worlds] are uncertain inputs that nobody controls. Every setting of the levers is run in every
+world, with common random numbers for each replicate. `folkmoot rules experiment` lists the keys of
+the file, the forms of an axis and the designs.
 
 The report depends on the experiment. A Morris or Saltelli design reports what each metric depends on, like
 `folkmoot sensitivity`. `cases = \"drained_share > 15%\"` reports where that condition holds, like `discover`.

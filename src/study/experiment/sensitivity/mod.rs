@@ -123,7 +123,7 @@ pub fn sensitivity(folder: &Path, metrics: &[String]) -> Result<Sensitivity, Err
         let metric = &tables.metrics[metric];
         if let Some(why) = reason_to_skip(points) {
             if metrics.contains(&metric.id) {
-                let hint = "choose another metric with `--metric`, or vary inputs that affect this one";
+                let hint = "choose another metric with `--metrics`, or vary inputs that affect this one";
                 return Err(refusal(folder, why, format!("values of `{}` that vary", metric.id), hint));
             }
             left_out.push((metric.id.clone(), why));
@@ -132,7 +132,7 @@ pub fn sensitivity(folder: &Path, metrics: &[String]) -> Result<Sensitivity, Err
         findings.extend(provenance.groups.iter().map(|group| analyse_metric(&swept, &provenance, group, points, metric)));
     }
     if findings.is_empty() {
-        let hint = "`--metric ID` selects another metric; `columns.csv` lists them";
+        let hint = "`--metrics ID` selects another metric; `columns.csv` lists them";
         return Err(refusal(folder, "only constant metrics", "a reported metric that varies", hint));
     }
     Ok(Sensitivity { way: provenance.way, inputs, size, findings, left_out, swept })

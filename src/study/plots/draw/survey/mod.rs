@@ -41,7 +41,7 @@ pub fn draw(survey: &Survey, kind: Kind) -> Result<Option<String>, Error> {
         let left_out: Vec<&str> = survey.metrics[drawn..survey.drawn].iter().map(|seen| seen.measure.id.as_str()).collect();
         if kind != Kind::Front && !left_out.is_empty() {
             let ids = if left_out.len() > MAX_METRICS { format!("{} more metrics", left_out.len()) } else { left_out.join(", ") };
-            page.notes += &format!(" No room for {ids}: see folkmoot plot --metric.");
+            page.notes += &format!(" No room for {ids}: see folkmoot plot --metrics.");
         }
         Some(scenario_page::draw(&survey.head, page))
     };
