@@ -10,13 +10,13 @@
 //! blocks or points give as one study. `docs/validation.md` has the table. It ends with 1 where a share is not
 //! what its row promises.
 
-use folkmoot::dice::{Dice, Key, Purpose, Stream};
 use folkmoot::discovery::{Cases, Criterion, Input, InputValues, PeelOptions, Search, discover};
 use folkmoot::experiment::sensitivity::sensitivity;
 use folkmoot::experiment::sweep::{SweepRequest, sweep};
 use folkmoot::experiment::{Progress, RunOptions};
 use folkmoot::folder::{LEVEL, Manifest};
 use folkmoot::plan::{DesignKind, Overrides, Plan, Shard};
+use folkmoot::random::{Key, Purpose, RandomSource, Stream};
 use folkmoot::stats::sensitivity::{self, Cell, Estimate, Luck, Measure, given, morris, sobol};
 use folkmoot::stats::{Crossing, Interval, mean, quantile};
 use folkmoot::tables::{Axis, Column, Levels, Question, Settings, Tables, summarise_metric};
@@ -289,7 +289,7 @@ fn summed_up(study: &Study, seeds: u64) -> Vec<Row> {
     study.asked.iter().enumerate().map(row).collect()
 }
 
-/// The same rules under the dice of eight organisations: none of them is better than another.
+/// The same rules under the random numbers of eight organisations: none of them is better than another.
 fn equals(seeds: u64) -> Vec<Row> {
     let text = |seed: u64| {
         let dice: Vec<String> = (0..8).map(|dice| (8 * seed + dice).to_string()).collect();
@@ -338,8 +338,12 @@ fn without_influence(seeds: u64) -> Vec<Row> {
         let inputs: Vec<Vec<f64>> = (0..6).map(|_| (0..100).map(|_| dice.uniform()).collect()).collect();
         let outcomes: Vec<Cell> = inputs[0].iter().map(|x| vec![Some(x + dice.uniform())]).collect();
         let inputs: Vec<sensitivity::Input> = inputs.into_iter().map(sensitivity::Input::Numbers).collect();
-        let found =
-            given(&inputs, &outcomes, &Crossing::default(), Luck { dice: &Dice::new(seed, 0), subject: Key::of("invented") });
+        let found = given(
+            &inputs,
+            &outcomes,
+            &Crossing::default(),
+            Luck { dice: &RandomSource::new(seed, 0), subject: Key::of("invented") },
+        );
         let of = |measure: Measure, input: usize| {
             found
                 .iter()
@@ -354,7 +358,7 @@ fn without_influence(seeds: u64) -> Vec<Row> {
 }
 
 fn invented(seed: u64) -> Stream {
-    Dice::new(seed, 0).stream(Purpose::Resample, Key::of("invented table"), Key::NONE, 0)
+    RandomSource::new(seed, 0).stream(Purpose::Resample, Key::of("invented table"), Key::NONE, 0)
 }
 
 fn walks(seeds: u64) -> Vec<Row> {
@@ -365,7 +369,7 @@ fn blocks(seeds: u64) -> Vec<Row> {
     estimated(seeds, "{ saltelli = { samples = 32 } }", &[(Measure::TotalOrder, AtLeast95), (Measure::FirstOrder, Fewer)])
 }
 
-/// Sensitivity indices; the long-run value is that of all walks or blocks together, with what the dice of two runs a row add.
+/// Sensitivity indices; the long-run value is that of all walks or blocks together, with what the random numbers of two runs a row add.
 fn estimated(seeds: u64, design: &str, measures: &[(Measure, Promise)]) -> Vec<Row> {
     const METRIC: &str = "decisions_per_month";
     let text = format!(
@@ -384,7 +388,7 @@ fn estimated(seeds: u64, design: &str, measures: &[(Measure, Promise)]) -> Vec<R
     let inputs = &studies[0].0;
     let samples: Vec<Vec<f64>> = studies.iter().flat_map(|study| study.1.clone()).collect();
     let outcomes: Vec<Cell> = studies.iter().flat_map(|study| study.2.clone()).collect();
-    let dice = Dice::new(0, 0);
+    let dice = RandomSource::new(0, 0);
     let luck = Luck { dice: &dice, subject: Key::of(METRIC) };
     let all = if samples.is_empty() { sobol(inputs.len(), &outcomes, luck) } else { morris(&samples, &outcomes, luck) };
     let row = |(measure, promise): (Measure, Promise), input: usize| {

@@ -2,8 +2,8 @@
 //! folder of the public records: `cargo bench --bench records`. Peak memory needs Linux.
 #![expect(clippy::disallowed_methods, reason = "a benchmark reads the clock and its environment")]
 
-use folkmoot::dice::{Dice, Key, Purpose};
 use folkmoot::folder::write_outputs;
+use folkmoot::random::{Key, Purpose, RandomSource};
 use folkmoot::records::{FitOptions, backtest, fit, import};
 use std::fs::File;
 use std::io::{BufWriter, Write};
@@ -19,7 +19,7 @@ fn seconds<T>(work: impl FnOnce() -> T) -> f64 {
 /// Writes 1 000 proposals of 1 000 ballots from 200 000 addresses, with Snapshot's columns.
 fn write_ballots(path: &Path) -> std::io::Result<()> {
     let (mut file, mut random) =
-        (BufWriter::new(File::create(path)?), Dice::new(1, 0).stream(Purpose::Resample, Key::NONE, Key::NONE, 0));
+        (BufWriter::new(File::create(path)?), RandomSource::new(1, 0).stream(Purpose::Resample, Key::NONE, Key::NONE, 0));
     writeln!(file, "proposal,voter,choice,vp,created")?;
     for ballot in 0..1_000_000_u64 {
         let voter = u128::from(ballot * 7919 % 200_000).wrapping_mul(0x9E37_79B9_7F4A_7C15_F39C_C060_5CED_C835);

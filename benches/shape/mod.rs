@@ -17,8 +17,8 @@ pub fn shape(members: u32) -> Scenario {
 /// Two arrivals with probability 1/2 a day, five days open, members who look with a chance of their own and judge with noise. Returns
 /// the pairs.
 pub fn by_hand(members: usize, seed: u64) -> u64 {
-    let mut dice = ChaCha8Rng::seed_from_u64(seed);
-    let mut uniform = || (dice.next_u64() >> 11) as f64 / 9_007_199_254_740_992.0;
+    let mut random = ChaCha8Rng::seed_from_u64(seed);
+    let mut uniform = || (random.next_u64() >> 11) as f64 / 9_007_199_254_740_992.0;
     let attention: Vec<f64> = (0..members).map(|_| 0.01 + 0.18 * uniform()).collect();
     let mut satisfaction = vec![0.0; members];
     let mut open: Vec<(u32, f64, Vec<i8>)> = Vec::new();

@@ -9,7 +9,7 @@ pub mod written;
 
 pub mod math;
 
-pub mod dice;
+pub mod random;
 
 pub mod format;
 
@@ -24,3 +24,7 @@ pub mod theory;
 pub mod power;
 
 pub mod rules;
+
+#[deprecated(note = "renamed to `random`")]
+#[doc(hidden)]
+pub use random as dice;

@@ -23,12 +23,12 @@ pub use crossed_design::Crossing;
 pub use holm::holm;
 pub use independent_samples::{apart, apart_yes_no, one_way};
 pub use jackknife::jackknife;
-pub use mean::{Error, mean, sd, t_interval};
+pub use mean::{StandardError, mean, sd, t_interval};
 pub use paired::{Paired, best, paired};
 pub use paired_shares::paired_yes_no;
 pub use proportion::{exact_bound, proportion, wilson};
 pub use quantile::{quantile, quantile_interval};
-pub use ranking::{Sight, is_told, of_means, sights};
+pub use ranking::{RankedSetting, is_significant, of_means, rank_settings};
 pub use student::{f_tail, student_quantile, student_tail};
 
 use crate::math;
@@ -49,7 +49,7 @@ pub enum Method {
     Jackknife,
     /// Newcombe's interval of the difference of two shares.
     Newcombe,
-    /// Welch's interval of the difference of two means that have no dice in common.
+    /// Welch's interval of the difference of two means that have no random numbers in common.
     Welch,
 }
 
@@ -160,15 +160,15 @@ impl Summary {
     }
 
     /// Widens the interval by an error that all values have in common.
-    pub fn stray(&mut self, common: Error, kind: Kind, level: f64) {
+    pub fn stray(&mut self, common: StandardError, kind: Kind, level: f64) {
         if let Some(sd) = self.sd {
-            let own = Error { size: sd / math::sqrt(self.n as f64), freedom: self.n as f64 - 1.0 };
+            let own = StandardError { size: sd / math::sqrt(self.n as f64), freedom: self.n as f64 - 1.0 };
             self.put(self.mean, own.and(common), kind, level);
         }
     }
 
     /// Puts another estimate in the place of the mean of all values.
-    pub fn put(&mut self, mean: f64, error: Error, kind: Kind, level: f64) {
+    pub fn put(&mut self, mean: f64, error: StandardError, kind: Kind, level: f64) {
         (self.mean, self.interval) = (mean, error.around(mean, level, Method::T).map(|interval| kind.clamp_interval(interval)));
     }
 
@@ -215,6 +215,31 @@ pub fn interval(values: &[f64], kind: Kind, level: f64) -> Option<Interval> {
 /// Whether every value is 0 or 1, as means over a single run of yes or no are.
 pub fn are_yes_no(values: &[f64]) -> bool {
     values.iter().all(|&value| value <= 0.0 || value >= 1.0)
+}
+
+#[deprecated(note = "renamed to `StandardError`")]
+#[doc(hidden)]
+pub type Error = StandardError;
+
+#[deprecated(note = "renamed to `RankedSetting`")]
+#[doc(hidden)]
+pub type Sight = RankedSetting;
+
+#[deprecated(note = "renamed to `rank_settings`")]
+#[doc(hidden)]
+pub fn sights(
+    summaries: &[Option<Summary>],
+    more: Option<bool>,
+    level: f64,
+    compare: impl Fn(usize, usize) -> Option<Paired>,
+) -> Vec<RankedSetting> {
+    rank_settings(summaries, more, level, compare)
+}
+
+#[deprecated(note = "renamed to `is_significant`")]
+#[doc(hidden)]
+pub fn is_told(difference: &Paired, n: usize, level: f64) -> bool {
+    is_significant(difference, n, level)
 }
 
 #[cfg(test)]

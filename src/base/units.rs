@@ -226,7 +226,7 @@ ids! {
     /// A stage in the route of a kind, from 0.
     StageId(u8),
     /// A proposal through all its revisions, numbered by submission in this run. For tables and traces only:
-    /// randomness is addressed by [`crate::dice::Lineage`], which no other proposal can shift.
+    /// randomness is addressed by [`crate::random::Lineage`], which no other proposal can shift.
     ProposalId(u32),
     /// A version of the rule set: the rules with some set of changes in force. Version 0 has none.
     VersionId(u16),

@@ -27,7 +27,7 @@
 //! |---|---|
 //! | [`units`] | quantities that carry their unit: ticks, money, weight, exact ratios, ids |
 //! | [`math`] | the only transcendental functions of a run |
-//! | [`dice`] | addressed randomness |
+//! | [`random`] | addressed randomness |
 //! | [`text`] | makes users' text safe for terminals, plots and spreadsheets |
 //! | [`scenario`] | the input of a run: file format, parsing and validation |
 //! | [`rules`] | decision rules: pure functions and state machines |
@@ -60,7 +60,10 @@
 //! | [`cli`] | the command line, one module per command |
 //! | [`guide`] | pointers to the manual in `docs/`, and scripts that read result tables |
 
-pub use folkmoot_base::{dice, math, power, stats, text, units};
+#[allow(deprecated, reason = "the old name stays available")]
+#[doc(hidden)]
+pub use folkmoot_base::dice;
+pub use folkmoot_base::{math, power, random, stats, text, units};
 pub use folkmoot_model::{agents, attack, behaviour, control, drafting, engine, odd};
 pub use folkmoot_records as records;
 pub use folkmoot_study::{error, folder, plan, runs, stress};

@@ -8,7 +8,7 @@ use crate::fit::outlook::Prospect;
 use crate::fit::{Estimates, FitOptions, MIN_RELIABLE_DECISIONS, Model, Others, ensure_enough, with_model};
 use crate::record::{LeftOut, Record};
 use crate::scores::brier;
-use folkmoot_base::dice::{Dice, Key, Purpose};
+use folkmoot_base::random::{Key, Purpose, RandomSource};
 use folkmoot_base::stats::quantile;
 use folkmoot_model::scenario::Problems;
 use serde::Serialize;
@@ -167,7 +167,7 @@ fn mean(marks: &[Marks], at: usize) -> f64 {
 
 /// Draws positions of decisions in consecutive blocks, which wrap around at the end.
 fn block_resamples(n: usize, seed: u64) -> Vec<Vec<usize>> {
-    let mut stream = Dice::new(seed, 0).stream(Purpose::Resample, Key::of("backtest"), Key::NONE, 0);
+    let mut stream = RandomSource::new(seed, 0).stream(Purpose::Resample, Key::of("backtest"), Key::NONE, 0);
     let mut resample = || {
         let starts = Vec::from_iter((0..n.div_ceil(BLOCK)).map(|_| stream.below(n)));
         starts.into_iter().flat_map(|start| (start..start + BLOCK).map(|at| at % n)).take(n).collect()

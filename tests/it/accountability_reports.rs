@@ -4,7 +4,7 @@ use folkmoot::engine::Simulation;
 use folkmoot::experiment::brief::{Criterion, Trials};
 use folkmoot::experiment::compare::{Changes, Fates};
 use folkmoot::scenario::Scenario;
-use folkmoot::story::{self, Focus, Names, Teller, constitution};
+use folkmoot::story::{self, Focus, Names, Narrator, constitution};
 use std::sync::atomic::AtomicBool;
 
 /// A clerk who pays herself, is found out at the first check, and is dismissed by the board.
@@ -55,7 +55,7 @@ fn scenario(edits: &[(&str, &str)]) -> Scenario {
 }
 
 fn narrate(scenario: &Scenario, focus: Focus) -> String {
-    let (mut teller, mut sim, mut lines) = (Teller::new(scenario, focus), Simulation::new(scenario, 0), Vec::new());
+    let (mut teller, mut sim, mut lines) = (Narrator::new(scenario, focus), Simulation::new(scenario, 0), Vec::new());
     while sim.step() {
         lines.extend(teller.hear(sim.world(), sim.events()));
     }
@@ -93,7 +93,7 @@ fn a_case_is_narrated_from_discovery_to_recovery_under_every_focus() {
 fn the_events_of_a_motion_name_its_subject() {
     let scenario = scenario(&[]);
     let (mut teller, mut sim) =
-        (Teller::new(&scenario, Focus::Proposal("dismissal-1".to_owned())), Simulation::new(&scenario, 0));
+        (Narrator::new(&scenario, Focus::Proposal("dismissal-1".to_owned())), Simulation::new(&scenario, 0));
     let mut facts = Vec::new();
     while sim.step() {
         facts.extend(teller.facts(sim.world(), sim.events()));

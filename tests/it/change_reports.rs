@@ -2,7 +2,7 @@
 
 use folkmoot::engine::Simulation;
 use folkmoot::scenario::{Basis, Scenario};
-use folkmoot::story::{Focus, Names, Teller, constitution};
+use folkmoot::story::{Focus, Names, Narrator, constitution};
 use std::path::Path;
 
 /// A board that knows all and always votes, a cell, and one that may come later.
@@ -50,7 +50,7 @@ fn scenario(edits: &[(&str, &str)]) -> Scenario {
 }
 
 fn narrate(scenario: &Scenario, focus: Focus) -> String {
-    let (mut teller, mut sim, mut lines) = (Teller::new(scenario, focus), Simulation::new(scenario, 0), Vec::new());
+    let (mut teller, mut sim, mut lines) = (Narrator::new(scenario, focus), Simulation::new(scenario, 0), Vec::new());
     while sim.step() {
         lines.extend(teller.hear(sim.world(), sim.events()));
     }

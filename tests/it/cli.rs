@@ -2,11 +2,11 @@
 //! happens to the process that writes it.
 
 use expect_test::{Expect, expect};
-use folkmoot::dice::{Dice, Key, Purpose};
 use folkmoot::experiment::{Conclusion, Progress, RunOptions, RunRequest, run_scenario};
 use folkmoot::export::Plots;
 use folkmoot::folder::Mode;
 use folkmoot::metrics::{self, Columns};
+use folkmoot::random::{Key, Purpose, RandomSource};
 use folkmoot::runs::Order;
 use folkmoot::scenario::Scenario;
 use serde_json::Value;
@@ -390,7 +390,7 @@ fn killed_at_any_moment_it_goes_on_to_the_same_bytes() {
     let args = ["run", "small.toml", "--replicates", "400", "--resume", "--out", "killed"];
     let mut n_kills = 0;
     for moment in 0..6 {
-        let at = Dice::new(5, moment).uniform(Purpose::Gap, Key::NONE, Key::NONE, 0);
+        let at = RandomSource::new(5, moment).uniform(Purpose::Gap, Key::NONE, Key::NONE, 0);
         let mut child = place.spawn(&args);
         place.wait_for_rows(&mut child, "killed", (at * length) as u64);
         n_kills += u32::from(kill(child));

@@ -1,4 +1,4 @@
-//! Comparisons: the same dice on both sides, so that whatever differs is the rule.
+//! Comparisons: the same random numbers on both sides, so that whatever differs is the rule.
 
 use expect_test::{Expect, expect};
 use folkmoot::event::Outcome;

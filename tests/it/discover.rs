@@ -2,7 +2,7 @@
 
 use crate::cli::{Place, code, refused, stderr, stdout};
 use expect_test::{Expect, expect};
-use folkmoot::dice::{Dice, Key, Purpose};
+use folkmoot::random::{Key, Purpose, RandomSource};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::fs;
@@ -11,8 +11,8 @@ use std::fs;
 /// `harm` says.
 fn table(harm: impl Fn(f64, u64, &str) -> f64) -> Place {
     let place = Place::new();
-    let dice = Dice::new(11, 0);
-    let number = |what: &str, point: u64| dice.uniform(Purpose::Design, Key::of(what), Key::NONE, point);
+    let random = RandomSource::new(11, 0);
+    let number = |what: &str, point: u64| random.uniform(Purpose::Design, Key::of(what), Key::NONE, point);
     let (mut points, mut runs) =
         ("point,people.attention,route.window,quorum\n".to_owned(), "point,replicate,harm_passed_share\n".to_owned());
     for point in 0..500 {

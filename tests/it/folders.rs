@@ -3,7 +3,7 @@
 
 use crate::cli::{Place, assert_same, code, refused, stderr, stdout};
 use expect_test::expect;
-use folkmoot::dice::Key;
+use folkmoot::random::Key;
 use std::fs;
 use std::process::{Command, Output};
 
@@ -198,8 +198,8 @@ fn no_link_in_a_result_folder_is_followed() {
 }
 
 /// A file as a crash, a spreadsheet or a careless hand leaves it.
-fn spoilt(bytes: &[u8], dice: Key) -> Vec<u8> {
-    let pick = |n: u64, below: usize| (dice.nth(n).0 % below.max(1) as u64) as usize;
+fn spoilt(bytes: &[u8], random: Key) -> Vec<u8> {
+    let pick = |n: u64, below: usize| (random.nth(n).0 % below.max(1) as u64) as usize;
     const CELLS: [&str; 9] = ["", "-1", "1e999", "NaN", "18446744073709551615", "99999999999", "x", "\"", "=1+1"];
     let at = pick(1, bytes.len());
     let mut lines: Vec<Vec<u8>> = bytes.split_inclusive(|byte| *byte == b'\n').map(<[u8]>::to_vec).collect();
@@ -262,8 +262,8 @@ fn a_spoilt_folder_is_told_or_refused_and_never_read_in_silence() {
             assert!((0..=3).contains(&code(&done)) && !stderr(&done).contains("panicked at"), "{case}");
             // Of the manifest, a name or a command may change: nothing else says them.
             // A row that came out again may stand in another line.
-            let is_told = stderr(&done).contains("changed since") || stdout(&done).contains("The result matches line ");
-            let is_silent = code(&done) == 0 && stdout(&done) != right[verb] && !is_told;
+            let is_significant = stderr(&done).contains("changed since") || stdout(&done).contains("The result matches line ");
+            let is_silent = code(&done) == 0 && stdout(&done) != right[verb] && !is_significant;
             assert!(!is_silent || name == "manifest.json", "{case}");
         }
     }

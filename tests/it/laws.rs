@@ -1,4 +1,4 @@
-//! Relations that hold whatever the numbers: the same dice under a changed rule, through the whole engine.
+//! Relations that hold whatever the numbers: the same random numbers under a changed rule, through the whole engine.
 
 use crate::board::{READERS, board, group, parse, veto, vote};
 use folkmoot::engine::Simulation;

@@ -29,7 +29,7 @@ mod controls;
 mod counts;
 mod coverage;
 mod determinism;
-mod dice;
+mod common_random_numbers;
 mod discover;
 mod discovery_oracle;
 #[cfg(target_os = "linux")]

@@ -1,7 +1,7 @@
 //! Every parameter that a scenario file may hold moves something somewhere: what is read and ignored would be a promise not kept.
 //!
 //! Each place of the schema that is not a text (a text is excepted by its type) is varied in the shipped scenarios, one after the
-//! other, until a metric moves: by a factor of two, or to the next option, in eight replicates under the same dice. What a
+//! other, until a metric moves: by a factor of two, or to the next option, in eight replicates under the same random numbers. What a
 //! scenario says is tried before what it could say besides.
 
 use folkmoot::experiment::dead::{Baseline, Liveness};

@@ -8,10 +8,10 @@ mod controls;
 
 use crate::determinism::shipped;
 use folkmoot::attack::MOVES;
-use folkmoot::dice::{Dice, Key, Purpose};
 use folkmoot::engine::Simulation;
 use folkmoot::event::Event;
 use folkmoot::metrics::{Columns, Record, Unit};
+use folkmoot::random::{Key, Purpose, RandomSource};
 use folkmoot::scenario::{MECHANISMS, Scenario};
 use std::fmt::Write;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -22,7 +22,7 @@ const SCENARIOS: u64 = 150;
 
 /// Choices, one uniform number each.
 pub struct Choices {
-    dice: Dice,
+    random: RandomSource,
     subject: Key,
     made: u64,
 }
@@ -30,12 +30,12 @@ pub struct Choices {
 impl Choices {
     /// Those of number `number` of something.
     pub fn of(what: &str, number: u64) -> Choices {
-        Choices { dice: Dice::new(1, 0), subject: Key::of(what).nth(number), made: 0 }
+        Choices { random: RandomSource::new(1, 0), subject: Key::of(what).nth(number), made: 0 }
     }
 
     fn uniform(&mut self) -> f64 {
         self.made += 1;
-        let drawn = self.dice.uniform(Purpose::Cost, self.subject, Key::NONE, self.made);
+        let drawn = self.random.uniform(Purpose::Cost, self.subject, Key::NONE, self.made);
         (drawn * 1e6).round() / 1e6
     }
 

@@ -1,8 +1,8 @@
 //! Lists that others build on: what stands in them never vanishes and never moves. Append new entries here when they are published.
 
-use folkmoot::dice::Purpose;
 use folkmoot::engine::Simulation;
 use folkmoot::metrics::{self, Column, Columns, Record, Unit};
+use folkmoot::random::Purpose;
 use folkmoot::scenario::Scenario;
 use std::collections::BTreeMap;
 use std::fs;
@@ -188,7 +188,7 @@ const EVENTS: [&str; 66] = [
     "MoneyLost",
 ];
 
-/// The purposes of dice; the number of each is its place.
+/// The purposes of random numbers; the number of each is its place.
 const PURPOSES: [Purpose; 53] = [
     Purpose::Gap,
     Purpose::Cost,

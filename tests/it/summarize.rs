@@ -2,7 +2,7 @@
 
 use crate::cli::{Place, code, refused, stderr, stdout};
 use expect_test::{Expect, expect};
-use folkmoot::dice::{Dice, Key, Purpose};
+use folkmoot::random::{Key, Purpose, RandomSource};
 use serde_json::Value;
 use std::fs;
 
@@ -434,12 +434,12 @@ fn equal_rules_are_not_told_apart_where_a_sampled_lever_helps_one_and_harms_the_
     let told = |study: u64| {
         let (mut points, mut runs) =
             ("point,rule,window\n".to_owned(), "point,replicate,rule,window,delay_p90_days\n".to_owned());
-        let mut dice = Dice::new(study, 0).stream(Purpose::Resample, Key::of("interact"), Key::NONE, 0);
+        let mut random = RandomSource::new(study, 0).stream(Purpose::Resample, Key::of("interact"), Key::NONE, 0);
         for at in 0..40 {
-            let window = 20.0 * dice.uniform();
+            let window = 20.0 * random.uniform();
             let (rule, days) = if at % 2 == 0 { ("old", window) } else { ("new", 20.0 - window) };
             points += &format!("p{at},{rule},{window}\n");
-            runs += &format!("p{at},0,{rule},{window},{}\n", days + dice.normal());
+            runs += &format!("p{at},0,{rule},{window},{}\n", days + random.normal());
         }
         let found = object(&foreign(&runs, Some(&points)), &["foreign", "--by", "rule"]);
         let p = &found["settings"][1]["metrics"]["delay_p90_days"]["difference"]["p"];

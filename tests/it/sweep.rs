@@ -3,7 +3,7 @@
 
 use crate::cli::{Place, assert_same, code, kill, refused, signal, stderr, stdout};
 use expect_test::{Expect, expect};
-use folkmoot::dice::{Dice, Key, Purpose};
+use folkmoot::random::{Key, Purpose, RandomSource};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::fs;
@@ -117,7 +117,7 @@ fn a_sweep_killed_at_any_moment_goes_on_to_the_same_bytes() {
     let length = whole["runs.csv"].len() as f64;
     let mut n_kills = 0;
     for moment in 0..moments() {
-        let at = Dice::new(6, moment).uniform(Purpose::Gap, Key::NONE, Key::NONE, 0);
+        let at = RandomSource::new(6, moment).uniform(Purpose::Gap, Key::NONE, Key::NONE, 0);
         let mut child = place.spawn(&["sweep", "what.toml", "--replicates", "150", "--resume", "--out", "killed"]);
         place.wait_for_rows(&mut child, "killed", (at * length) as u64);
         n_kills += u32::from(kill(child));
@@ -145,7 +145,7 @@ fn many_rows_killed_at_any_moment_are_taken_up_block_by_block() {
     let mut blocks = 0;
     let mut n_kills = 0;
     for moment in 0..moments() {
-        let at = Dice::new(8, moment).uniform(Purpose::Gap, Key::NONE, Key::NONE, 0);
+        let at = RandomSource::new(8, moment).uniform(Purpose::Gap, Key::NONE, Key::NONE, 0);
         let mut child = place.spawn(&["sweep", "what.toml", "--resume", "--out", "killed"]);
         place.wait_for_rows(&mut child, "killed", (at * length) as u64);
         n_kills += u32::from(kill(child));

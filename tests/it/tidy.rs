@@ -45,7 +45,7 @@ fn forbid(folder: &str, words: &[&str]) {
 /// That rules and power see no organisation, no world and no agents the compiler says: they are in a crate below.
 #[test]
 fn rules_roll_no_dice_and_nor_they_nor_power_do_io() {
-    forbid("src/base/rules", &["dice", "std::fs", "std::io", "println!"]);
+    forbid("src/base/rules", &["random", "std::fs", "std::io", "println!"]);
     forbid("src/base/power", &["std::fs", "std::io", "println!"]);
 }
 
@@ -65,7 +65,7 @@ fn money_and_votes_are_counted_in_integers() {
 fn agents_see_a_view_and_no_rule() {
     forbid(
         "src/engine/agents",
-        &["World", "Mechanism", "Scenario", "crate::scenario", "Vote(Vote", "Optimistic", "Stage", "dice", "worth"],
+        &["World", "Mechanism", "Scenario", "crate::scenario", "Vote(Vote", "Optimistic", "Stage", "random::", "worth"],
     );
 }
 
@@ -74,7 +74,7 @@ fn agents_see_a_view_and_no_rule() {
 fn behaviour_has_no_state_and_draws_no_random_number() {
     let of_the_world = ["World", "View", "crate::world", "crate::scenario", "crate::agents", "&mut", "static", "Cell<"];
     forbid("src/engine/behaviour", &of_the_world);
-    forbid("src/engine/behaviour", &["dice", "Dice", "random", "Random", "rng", "Stream"]);
+    forbid("src/engine/behaviour", &["random", "Random", "rng", "Stream"]);
 }
 
 /// A new method belongs to the part that owns its data, unless it changes several parts.

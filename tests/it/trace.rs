@@ -8,7 +8,7 @@ use folkmoot::metrics::{self, Record};
 use folkmoot::rules::optimistic::Ground;
 use folkmoot::rules::route::Ending;
 use folkmoot::scenario::Scenario;
-use folkmoot::story::{self, Focus, Names, Scene, Tallies, Teller, words};
+use folkmoot::story::{self, Focus, Names, Narrator, Scene, Tallies, words};
 use folkmoot::units::{BodyId, CellId, GroupId, Money, PartyId, ProposalId, SourceId, StageId, Tick};
 use serde_json::Value;
 use std::collections::BTreeSet;
@@ -127,7 +127,7 @@ fn whatever_happens_in_shipped_scenarios_reads_well() {
     for name in ["partnership", "board_approval", "token_vote", "open_network", "all_honest", "attacker_alone"] {
         let scenario = load(&format!("scenarios/{name}.toml"));
         for focus in [Focus::Everything, Focus::Party(PartyId(0))] {
-            let mut teller = Teller::new(&scenario, focus.clone());
+            let mut teller = Narrator::new(&scenario, focus.clone());
             let mut sim = Simulation::new(&scenario, 1);
             let mut lines = 0;
             while sim.step() {
@@ -154,7 +154,7 @@ fn the_story_of_every_proposal_ends_as_the_proposal_did() {
         let name = names.proposal(sim.world(), p);
         let is_called_so = |other: &ProposalId| names.proposal(sim.world(), *other) == name;
         assert!((0..n).map(ProposalId).filter(is_called_so).eq([p]), "{name} is the name of one proposal");
-        let mut teller = Teller::new(&scenario, Focus::Proposal(name.clone()));
+        let mut teller = Narrator::new(&scenario, Focus::Proposal(name.clone()));
         let mut again = Simulation::new(&scenario, 2);
         let mut story = String::new();
         while again.step() {
@@ -183,7 +183,7 @@ fn the_story_of_a_run_explains_the_shares_of_the_summary() {
     let scenario = load(PARTNERSHIP);
     for replicate in 0..5 {
         let (mut sim, mut record) = (Simulation::new(&scenario, replicate), Record::new(&scenario));
-        let mut teller = Teller::new(&scenario, Focus::Everything);
+        let mut teller = Narrator::new(&scenario, Focus::Everything);
         let mut told = Vec::new();
         while sim.step() {
             record.observe(sim.world(), sim.events());
@@ -210,7 +210,7 @@ fn the_story_of_a_run_explains_the_shares_of_the_summary() {
 fn listening_changes_no_run_and_programs_hear_every_event() {
     let scenario = load(PARTNERSHIP);
     let (mut silent, mut heard) = (Simulation::new(&scenario, 3), Simulation::new(&scenario, 3));
-    let mut teller = Teller::new(&scenario, Focus::Everything);
+    let mut teller = Narrator::new(&scenario, Focus::Everything);
     let mut events = 0;
     while silent.step() {
         assert!(heard.step());

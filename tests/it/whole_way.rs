@@ -4,10 +4,10 @@
 use crate::board::{NEUTRAL, NOBODY_LEAVES};
 use crate::random::{self, Choices};
 use folkmoot::control::{Control, Procedure, procedures};
-use folkmoot::dice::{Dice, Key, Purpose};
 use folkmoot::engine::Simulation;
 use folkmoot::event::{Ballot, Event, Outcome};
 use folkmoot::power::{Acts, Banzhaf, Compound, Game, Indices, Method, PowerTable, Shapley};
+use folkmoot::random::{Key, Purpose, RandomSource};
 use folkmoot::rules::election::{self, Election};
 use folkmoot::scenario::Scenario;
 use folkmoot::story::control::{sentences, told};
@@ -96,7 +96,7 @@ fn the_security_council_is_a_vote_and_a_veto() {
 #[test]
 fn a_proposer_who_is_needed_takes_its_share_of_the_quick_index() {
     let (control, _) = solved(&text(&[("a", vec![1; 6])], &[&veto('a', 2)]));
-    let mut stream = Dice::new(1, 0).stream(Purpose::Coalition, Key::NONE, Key::NONE, 0);
+    let mut stream = RandomSource::new(1, 0).stream(Purpose::Coalition, Key::NONE, Key::NONE, 0);
     // With five of six, the proposer is pivotal in the last two of seven places.
     for (needs_proposer, each) in [(false, 1.0 / 6.0), (true, 5.0 / 42.0)] {
         let found = control.game.quick_shapley(needs_proposer, &mut stream);
@@ -250,7 +250,7 @@ fn intervals_hold_what_is_counted() {
     let all = |table: &PowerTable| table.parties.iter().chain(&table.groups).flat_map(each).flatten().collect::<Vec<_>>();
     let mut missed = [0; 60];
     for seed in 0..40 {
-        let mut stream = Dice::new(seed, 0).stream(Purpose::Coalition, Key::NONE, Key::NONE, 0);
+        let mut stream = RandomSource::new(seed, 0).stream(Purpose::Coalition, Key::NONE, Key::NONE, 0);
         for (at, (found, known)) in
             all(&control.game.sampled(&group_of, Some(1000), &mut stream)).iter().zip(all(&exact)).enumerate()
         {

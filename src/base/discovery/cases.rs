@@ -1,6 +1,6 @@
 //! The data for scenario discovery: points with their inputs and counts of runs and cases.
 
-use crate::dice::{Dice, Key, Purpose};
+use crate::random::{Key, Purpose, RandomSource};
 use crate::stats::Crossing;
 use std::ops::Add;
 
@@ -96,11 +96,11 @@ impl Cases {
     }
 
     /// Some of the points in random order, by their place among them; those that share their luck stay together.
-    pub(super) fn permutation(&self, among: &[usize], dice: &Dice, what: &str, number: u64) -> Vec<usize> {
+    pub(super) fn permutation(&self, among: &[usize], random: &RandomSource, what: &str, number: u64) -> Vec<usize> {
         let crossing = self.crossing.among(among);
         match crossing.is_crossed() {
-            true => crossing.order(among.len(), &mut dice.stream(Purpose::Resample, Key::of(what).nth(number), Key::NONE, 0)),
-            false => order_of(among.len(), dice, what, number),
+            true => crossing.order(among.len(), &mut random.stream(Purpose::Resample, Key::of(what).nth(number), Key::NONE, 0)),
+            false => order_of(among.len(), random, what, number),
         }
     }
 
@@ -116,9 +116,9 @@ impl Cases {
 }
 
 /// A random order of `n` things.
-pub fn order_of(n: usize, dice: &Dice, what: &str, number: u64) -> Vec<usize> {
+pub fn order_of(n: usize, random: &RandomSource, what: &str, number: u64) -> Vec<usize> {
     let mut keys = vec![0.0; n];
-    dice.fill(Purpose::Resample, Key::of(what).nth(number), Key::NONE, &mut keys);
+    random.fill(Purpose::Resample, Key::of(what).nth(number), Key::NONE, &mut keys);
     argsort(&keys)
 }
 
@@ -135,10 +135,10 @@ pub(super) mod tests {
 
     /// Points with two uniform inputs and one that means nothing, one run each; a case with this probability.
     pub fn planted(n: usize, chance: impl Fn(f64, f64) -> f64) -> Cases {
-        let dice = Dice::new(3, 0);
+        let random = RandomSource::new(3, 0);
         let column = |name: &str| -> Vec<f64> {
             let mut numbers = vec![0.0; n];
-            dice.fill(Purpose::Design, Key::of(name), Key::NONE, &mut numbers);
+            random.fill(Purpose::Design, Key::of(name), Key::NONE, &mut numbers);
             numbers
         };
         let (a, b, noise, luck) = (column("a"), column("b"), column("noise"), column("luck"));

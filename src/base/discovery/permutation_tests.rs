@@ -5,7 +5,7 @@ use super::box_selection::excess;
 use super::cases::{CaseCount, Cases};
 use super::sorted_inputs::SortedInputs;
 use super::trajectory::{PeelOptions, Step, peel_and_paste};
-use crate::dice::Dice;
+use crate::random::RandomSource;
 use crate::theory::binomial;
 use rayon::prelude::*;
 
@@ -37,7 +37,7 @@ pub fn restrictions(cases: &Cases, open: &[bool], bounds: &Bounds, seed: u64) ->
             quasi_p_value(with, without)
         } else {
             let near: Vec<usize> = (0..cases.len()).filter(|point| is_near(*point)).collect();
-            permutation_p_value(cases, &near, bounds, with.density_or_zero(), &Dice::new(seed, input as u64))
+            permutation_p_value(cases, &near, bounds, with.density_or_zero(), &RandomSource::new(seed, input as u64))
         };
         Restriction { input, density_without: without.density_or_zero(), p }
     };
@@ -51,10 +51,10 @@ fn quasi_p_value(with: CaseCount, without: CaseCount) -> f64 {
 }
 
 /// The share of shuffles of the points near a box in which it is as dense as was `seen`.
-fn permutation_p_value(cases: &Cases, near: &[usize], bounds: &Bounds, seen: f64, dice: &Dice) -> f64 {
+fn permutation_p_value(cases: &Cases, near: &[usize], bounds: &Bounds, seen: f64, random: &RandomSource) -> f64 {
     let inside: Vec<usize> = (0..near.len()).filter(|&at| bounds.hold(cases, near[at])).collect();
     share(N_PERMUTATIONS, |shuffle| {
-        let order = cases.permutation(near, dice, "limit", shuffle);
+        let order = cases.permutation(near, random, "limit", shuffle);
         let sum = |of: &[u64]| inside.iter().map(|&at| of[near[order[at]]]).sum::<u64>() as f64;
         sum(&cases.hits) >= seen * sum(&cases.runs) - 1e-9
     })
@@ -75,9 +75,9 @@ pub fn search_p(cases: &Cases, order: &SortedInputs, open: &[bool], patience: Pe
         return 1.0;
     }
     let among: Vec<usize> = (0..cases.len()).filter(|&point| open[point]).collect();
-    let dice = Dice::new(seed, 0);
+    let random = RandomSource::new(seed, 0);
     share(SEARCHES, |shuffle| {
-        let shuffled = cases.shuffled(&among, &cases.permutation(&among, &dice, "search", shuffle));
+        let shuffled = cases.shuffled(&among, &cases.permutation(&among, &random, "search", shuffle));
         most(&peel_and_paste(&shuffled, order, open, patience)) >= seen - 1e-12
     })
 }

@@ -6,7 +6,7 @@ use super::cases::{CaseCount, Cases, order_of};
 use super::permutation_tests::{Restriction, restrictions, search_p};
 use super::sorted_inputs::SortedInputs;
 use super::trajectory::{PeelOptions, Step, Totals, peel_and_paste};
-use crate::dice::Dice;
+use crate::random::RandomSource;
 use crate::stats::{Interval, jackknife, proportion};
 use std::collections::BTreeMap;
 
@@ -168,7 +168,7 @@ fn finalise_box(cases: &Cases, open: &[bool], (steps, p): (&[Step], f64), back: 
     Some(FinalBox { bounds, steps: steps.to_vec(), chosen, step, restrictions: kept, p, held })
 }
 
-/// Which points are searched. All replicates of a point are on the same side, and all points that share the dice of a world.
+/// Which points are searched. All replicates of a point are on the same side, and all points that share the random numbers of a world.
 fn split_off_holdout(cases: &Cases, search: Search) -> Vec<bool> {
     let of = cases.crossing.worlds().unwrap_or_else(|| (0..cases.len()).collect());
     let n = of.iter().max().map_or(0, |last| last + 1);
@@ -177,7 +177,10 @@ fn split_off_holdout(cases: &Cases, search: Search) -> Vec<bool> {
         return vec![true; cases.len()];
     }
     let mut searched = vec![true; n];
-    order_of(n, &Dice::new(search.seed, 0), "held back", 0).into_iter().take(back).for_each(|unit| searched[unit] = false);
+    order_of(n, &RandomSource::new(search.seed, 0), "held back", 0)
+        .into_iter()
+        .take(back)
+        .for_each(|unit| searched[unit] = false);
     of.into_iter().map(|unit| searched[unit]).collect()
 }
 
@@ -186,7 +189,7 @@ mod tests {
     use super::super::cases::tests::planted;
     use super::super::{Input, InputValues, Limit};
     use super::*;
-    use crate::dice::{Key, Purpose};
+    use crate::random::{Key, Purpose};
     use crate::stats::Crossing;
 
     const SEARCH: Search = Search {
@@ -264,7 +267,7 @@ mod tests {
     #[test]
     fn luck_alone_gives_a_box_about_as_rarely_as_the_level_says() {
         let found = (0..60).filter(|&seed| {
-            let luck = Dice::new(seed, 1);
+            let luck = RandomSource::new(seed, 1);
             let mut cases = planted(50, |_, _| 0.0);
             for (point, hits) in cases.hits.iter_mut().enumerate() {
                 *hits = u64::from(luck.uniform(Purpose::Resample, Key::NONE, Key::NONE, point as u64) < 0.3);

@@ -8,7 +8,7 @@ use super::bounds::{Bounds, Limit};
 use super::cases::{CaseCount, Cases, InputValues};
 use super::permutation_tests::share;
 use super::sorted_inputs::SortedInputs;
-use crate::dice::{Dice, Key};
+use crate::random::{Key, RandomSource};
 use std::ops::Add;
 
 /// A node of a tree.
@@ -145,9 +145,9 @@ impl TreeBuilder<'_> {
 
     fn permutation_p_value(&self, here: &[bool], cut: &CandidateSplit, place: Key) -> f64 {
         let among: Vec<usize> = (0..here.len()).filter(|&point| here[point]).collect();
-        let dice = Dice::new(self.options.seed, place.0);
+        let random = RandomSource::new(self.options.seed, place.0);
         share(N_PERMUTATIONS, |shuffle| {
-            let shuffled = self.cases.shuffled(&among, &self.cases.permutation(&among, &dice, "parting", shuffle));
+            let shuffled = self.cases.shuffled(&among, &self.cases.permutation(&among, &random, "parting", shuffle));
             self.best_split(&shuffled, here).is_some_and(|best| best.gini_gain >= cut.gini_gain - 1e-9)
         })
     }

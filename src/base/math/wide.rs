@@ -97,12 +97,12 @@ fn normal_quantiles(numbers: &mut [f64]) {
 
 #[cfg(test)]
 mod tests {
-    use crate::dice::{Dice, Key, Purpose};
     use crate::math;
+    use crate::random::{Key, Purpose, RandomSource};
 
     fn numbers() -> Vec<f64> {
         let mut numbers = vec![0.0; 100_000];
-        Dice::new(3, 1).fill(Purpose::Reading, Key::NONE, Key::NONE, &mut numbers);
+        RandomSource::new(3, 1).fill(Purpose::Reading, Key::NONE, Key::NONE, &mut numbers);
         numbers.extend([f64::MIN_POSITIVE, 1e-300, f64::EPSILON, 0.075, 0.5, 0.925, 1.0 - f64::EPSILON / 2.0]);
         numbers
     }

@@ -6,7 +6,7 @@ use super::enumerated_game::{Listed, Minimal};
 use super::game::Game;
 use super::shapley::Shapley;
 use super::two_tier_game::Tiered;
-use crate::dice::Stream;
+use crate::random::Stream;
 use std::collections::BTreeMap;
 
 /// What the coalitions of a game do together.
@@ -190,12 +190,12 @@ impl Power {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::dice::{Dice, Key, Purpose};
     use crate::power::{Method, Tier};
+    use crate::random::{Key, Purpose, RandomSource};
     use proptest::prelude::*;
 
     fn power(form: Form, acts: Acts) -> Power {
-        let mut stream = Dice::new(11, 0).stream(Purpose::Coalition, Key::NONE, Key::NONE, 0);
+        let mut stream = RandomSource::new(11, 0).stream(Purpose::Coalition, Key::NONE, Key::NONE, 0);
         Power::of(&Body { form, acts, drawn_from: None }, &mut stream)
     }
 

@@ -7,8 +7,8 @@ use super::banzhaf::Banzhaf;
 use super::game::Game;
 use super::shapley::Shapley;
 use super::{Estimate, Method};
-use crate::dice::Stream;
 use crate::math;
+use crate::random::Stream;
 
 /// Standard errors to each side of a 95 % interval.
 pub(super) const Z_95: f64 = 1.959_963_984_540_054;
@@ -195,10 +195,10 @@ pub(super) fn wilson_estimate(hits: f64, draws: f64) -> Estimate {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::dice::{Dice, Key, Purpose};
+    use crate::random::{Key, Purpose, RandomSource};
 
     fn stream(name: &str) -> Stream {
-        Dice::new(11, 0).stream(Purpose::Judgement, Key::of(name), Key::NONE, 0)
+        RandomSource::new(11, 0).stream(Purpose::Judgement, Key::of(name), Key::NONE, 0)
     }
 
     /// Intervals that hold the truth, and that hold it when drawn three times as wide, of all intervals.

@@ -13,7 +13,7 @@ use super::profile::{Acts, Body, Form};
 use super::two_tier_game::{Tier, Tiered};
 use crate::rules::optimistic::GroupTier;
 use crate::rules::quorum::{PERVERSE, least};
-use crate::rules::{Asks, Count, Facts, Mechanism, Play, Rule, Side, Verdict};
+use crate::rules::{Asks, Count, Facts, GameForm, Mechanism, Rule, Side, Verdict};
 use crate::units::{Ratio, Ticks, Weight};
 
 /// A seat as a rule sees it.
@@ -49,12 +49,12 @@ pub fn at_rest(mechanism: &Mechanism, seats: &[Seat], panel: Option<u32>) -> Res
     };
     let play = mechanism.play()?;
     let found = match &play {
-        Play::Seats if mechanism.is_alone() => dictator_game(players),
-        Play::Seats => threshold_game(&**mechanism, acts, players),
-        Play::Groups(tiers) => group_tier_game(tiers, players),
-        Play::Committees { count, seats } => committee_game(*count, *seats, players),
+        GameForm::Seats if mechanism.is_alone() => dictator_game(players),
+        GameForm::Seats => threshold_game(&**mechanism, acts, players),
+        GameForm::Groups(tiers) => group_tier_game(tiers, players),
+        GameForm::Committees { count, seats } => committee_game(*count, *seats, players),
     };
-    let counts_groups = mechanism.counts_groups() || matches!(play, Play::Groups(_));
+    let counts_groups = mechanism.counts_groups() || matches!(play, GameForm::Groups(_));
     if panel.is_some() && (counts_groups || seats.iter().any(|seat| seat.weight != seats[0].weight)) {
         return Err(UNEQUAL_PANEL_REASON);
     }
@@ -137,8 +137,8 @@ fn group_tier_game(tiers: &[GroupTier], seats: &[Seat]) -> Result<Form, GameErro
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::dice::{Dice, Key, Purpose};
     use crate::power::{Estimate, Power};
+    use crate::random::{Key, Purpose, RandomSource};
     use crate::rules::majority::Majority;
     use crate::rules::optimistic::{Bites, Objections};
     use crate::rules::quorum::Quorum;
@@ -247,7 +247,7 @@ mod tests {
         let turned =
             panels().flat_map(|panel| (0..1 << 4).filter(move |others| !wins(panel, *others) && wins(panel, others | 1 << 4)));
         let mean = turned.count() as f64 / (10.0 * 16.0);
-        let mut stream = Dice::new(11, 0).stream(Purpose::Coalition, Key::NONE, Key::NONE, 0);
+        let mut stream = RandomSource::new(11, 0).stream(Purpose::Coalition, Key::NONE, Key::NONE, 0);
         let power = Power::of(&body, &mut stream);
         assert_eq!(power.banzhaf.absolute, [Estimate::exact(mean); 5]);
         assert_eq!(power.shapley.index, [Estimate::exact(0.2); 5]);

@@ -8,7 +8,7 @@ use super::game::GameError;
 use super::shapley::Shapley;
 use super::swings::Swings;
 use super::{sampled_banzhaf, sampled_shapley, sampling};
-use crate::dice::Stream;
+use crate::random::Stream;
 use std::collections::BTreeMap;
 
 /// One way of winning: at least `count` groups, each with its own quota.
@@ -196,12 +196,12 @@ impl Swings {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::dice::{Dice, Key, Purpose};
     use crate::power::{BigUint, Method};
+    use crate::random::{Key, Purpose, RandomSource};
     use proptest::prelude::*;
 
     fn stream() -> Stream {
-        Dice::new(11, 0).stream(Purpose::Coalition, Key::of("tiered"), Key::NONE, 0)
+        RandomSource::new(11, 0).stream(Purpose::Coalition, Key::of("tiered"), Key::NONE, 0)
     }
 
     fn tier(count: usize, quotas: &[u64]) -> Tier {

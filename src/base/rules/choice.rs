@@ -11,7 +11,7 @@ use super::resolve::default_one;
 use super::tally::run_off::run_off;
 use super::tally::snapshot::{add_up, last_round};
 use super::weight::{Basis, Curve};
-use super::{Article, Asks, Draft, Enough, Facts, Opening, Play, Resolve, Rule, Tempo, Verdict, Weighting, round};
+use super::{Article, Asks, Draft, Enough, Facts, GameForm, Opening, Resolve, Rule, Tempo, Verdict, Weighting, round};
 use crate::text::{Prose, at_least, count, exact_part, part};
 use crate::theory::ballots::Counting;
 use crate::units::{Ratio, Tick, Ticks, Weight};
@@ -372,7 +372,7 @@ impl Rule for Choice {
         self.quorum.map(|share| ("quorum", share, Enough::AtLeast)).into_iter().collect()
     }
 
-    fn play(&self) -> Result<Play, &'static str> {
+    fn play(&self) -> Result<GameForm, &'static str> {
         Err(round::NO_GAME_REASON)
     }
 }

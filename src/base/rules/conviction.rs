@@ -3,7 +3,7 @@
 use super::resolve::{twenty_percent, zero_percent};
 use super::weight::Basis;
 use super::wide_product::Uint320;
-use super::{Article, Count, Draft, Facts, Memory, Opening, Play, Resolve, Rule, Tempo, Verdict, Weighting};
+use super::{Article, Count, Draft, Facts, GameForm, Memory, Opening, Resolve, Rule, Tempo, Verdict, Weighting};
 use crate::text::{Prose, exact_part};
 use crate::theory::conviction::keeps;
 use crate::units::{Ratio, Ticks};
@@ -126,7 +126,7 @@ impl Rule for Conviction {
         true
     }
 
-    fn play(&self) -> Result<Play, &'static str> {
+    fn play(&self) -> Result<GameForm, &'static str> {
         Err(NO_GAME_REASON)
     }
 }

@@ -3,7 +3,7 @@
 use super::drafting_errors::{Defect, Flaw};
 use super::quorum::QuorumBase;
 use super::quorum_check::QuorumCheck;
-use super::{Article, Draft, Electors, Facts, Opening, Play, Resolve, Rule, Side, Tempo, Verdict};
+use super::{Article, Draft, Electors, Facts, GameForm, Opening, Resolve, Rule, Side, Tempo, Verdict};
 use crate::text::{Prose, at_least, count, counted, exact_part};
 use crate::units::{Ratio, Ticks};
 use crate::written::{Length, Threshold};
@@ -275,8 +275,8 @@ impl Rule for Council {
         format!("refused by the {body}")
     }
 
-    fn play(&self) -> Result<Play, &'static str> {
-        Ok(self.committees.map_or(Play::Seats, |count| Play::Committees { count, seats: self.approvals }))
+    fn play(&self) -> Result<GameForm, &'static str> {
+        Ok(self.committees.map_or(GameForm::Seats, |count| GameForm::Committees { count, seats: self.approvals }))
     }
 }
 

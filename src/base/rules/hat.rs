@@ -2,7 +2,7 @@
 
 use super::conviction::NO_GAME_REASON;
 use super::weight::Basis;
-use super::{Article, Draft, Facts, Opening, Play, Resolve, Rule, Tempo, Verdict, Weighting};
+use super::{Article, Draft, Facts, GameForm, Opening, Resolve, Rule, Tempo, Verdict, Weighting};
 use crate::text::Prose;
 use crate::units::Weight;
 use schemars::JsonSchema;
@@ -77,7 +77,7 @@ impl Rule for Hat {
         true
     }
 
-    fn play(&self) -> Result<Play, &'static str> {
+    fn play(&self) -> Result<GameForm, &'static str> {
         Err(NO_GAME_REASON)
     }
 }

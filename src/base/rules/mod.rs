@@ -68,7 +68,7 @@ pub use reputation::Reputation;
 pub use resolve::{Draft, Electors, Resolve};
 pub use round::Round;
 pub use route::{Ending, Guard, Next, Route, Stage, Step};
-pub use rule::{Article, Asks, Enough, Mechanism, Opening, Play, Rule, Tempo};
+pub use rule::{Article, Asks, Enough, GameForm, Mechanism, Opening, Rule, Tempo};
 pub use timelock::Timelock;
 pub use vote::Vote;
 pub use weight::{Holding, Weighting};
@@ -265,3 +265,7 @@ pub struct Memory {
     /// What has gathered until then.
     pub gathered: u64,
 }
+
+#[deprecated(note = "renamed to `GameForm`")]
+#[doc(hidden)]
+pub use GameForm as Play;

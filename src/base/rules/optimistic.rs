@@ -3,7 +3,7 @@
 use super::drafting_errors::{Defect, Flaw};
 use super::weight::{Basis, Curve};
 use super::{
-    Article, Asks, Draft, Electors, Enough, Facts, GroupFacts, Opening, Play, Resolve, Rule, Side, Tempo, Verdict, Weighting,
+    Article, Asks, Draft, Electors, Enough, Facts, GameForm, GroupFacts, Opening, Resolve, Rule, Side, Tempo, Verdict, Weighting,
 };
 use crate::text::{Prose, at_least, count, counted, exact_part, part};
 use crate::units::{Money, Ratio, Ticks, Weight};
@@ -302,8 +302,8 @@ impl Rule for Optimistic {
         ["every objection stands, whatever its ground"].into_iter().chain(tiers).collect()
     }
 
-    fn play(&self) -> Result<Play, &'static str> {
-        Ok(if let Objections::Groups(tiers) = &self.objections { Play::Groups(tiers.clone()) } else { Play::Seats })
+    fn play(&self) -> Result<GameForm, &'static str> {
+        Ok(if let Objections::Groups(tiers) = &self.objections { GameForm::Groups(tiers.clone()) } else { GameForm::Seats })
     }
 }
 

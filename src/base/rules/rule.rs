@@ -106,7 +106,7 @@ pub enum Enough {
 
 /// A rule as a game of the seats in its body, once everybody has spoken.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Play {
+pub enum GameForm {
     /// Whether those who act win is for the rule to say: it looks at how many they are and what they weigh, and more is never worse.
     Seats,
     /// They win in groups, as the objections of a threshold by group do.
@@ -331,8 +331,8 @@ pub trait Rule {
     ///
     /// # Errors
     /// Why it is none: `time alone decides`.
-    fn play(&self) -> Result<Play, &'static str> {
-        Ok(Play::Seats)
+    fn play(&self) -> Result<GameForm, &'static str> {
+        Ok(GameForm::Seats)
     }
 
     /// What its game at rest leaves out.

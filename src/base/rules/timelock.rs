@@ -1,7 +1,7 @@
 //! Timelocks: a delay before a decision takes effect. It is fixed or extended by protest; the decision fails if too many leave.
 
 use super::weight::Basis;
-use super::{Article, Asks, Draft, Facts, Opening, Play, Resolve, Rule, Tempo, Verdict, Weighting};
+use super::{Article, Asks, Draft, Facts, GameForm, Opening, Resolve, Rule, Tempo, Verdict, Weighting};
 use crate::text::{Prose, exact_part};
 use crate::units::{Ratio, Ticks};
 use crate::written::{Length, Threshold};
@@ -140,7 +140,7 @@ impl Rule for Timelock {
         ["it goes on", "it is stopped", "it lapses"]
     }
 
-    fn play(&self) -> Result<Play, &'static str> {
+    fn play(&self) -> Result<GameForm, &'static str> {
         Err("time alone decides")
     }
 }

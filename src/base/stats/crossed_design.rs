@@ -7,7 +7,7 @@
 //! # Source
 //! Owen, "The pigeonhole bootstrap" (2007).
 
-use crate::dice::Stream;
+use crate::random::Stream;
 use std::collections::BTreeMap;
 
 /// Settings, worlds or replicates that are enough to be dealt out whole.
@@ -58,21 +58,21 @@ impl Crossing {
     }
 
     /// `n` rows in random order: what came out of a row goes to another, with all that shares its luck.
-    pub fn order(&self, n: usize, dice: &mut Stream) -> Vec<usize> {
+    pub fn order(&self, n: usize, random: &mut Stream) -> Vec<usize> {
         if !self.is_crossed() {
-            return random_permutation(n, dice);
+            return random_permutation(n, random);
         }
         let place: BTreeMap<[usize; 2], usize> = self.unit_ids_by_row.iter().enumerate().map(|(at, row)| (*row, at)).collect();
         let there = [0, 1].map(|side| distinct_units(&self.unit_ids_by_row, side));
-        let deal = |side: usize, dice: &mut Stream| -> BTreeMap<usize, usize> {
-            let order = random_permutation(there[side].len(), dice);
+        let deal = |side: usize, random: &mut Stream| -> BTreeMap<usize, usize> {
+            let order = random_permutation(there[side].len(), random);
             there[side].iter().zip(order).map(|(unit, to)| (*unit, there[side][to])).collect()
         };
-        let whole = [0, 1].map(|side| deal(side, dice));
+        let whole = [0, 1].map(|side| deal(side, random));
         // What does not stay together is dealt out anew within each unit of the other side.
         let apart = [0, 1].map(|side| {
             let others = if self.clustered[side] { [].iter() } else { there[1 - side].iter() };
-            others.map(|other| (*other, deal(side, dice))).collect::<BTreeMap<_, _>>()
+            others.map(|other| (*other, deal(side, random))).collect::<BTreeMap<_, _>>()
         });
         let target = |row: &[usize; 2]| [0, 1].map(|side| apart[side].get(&row[1 - side]).unwrap_or(&whole[side])[&row[side]]);
         let mut found = |row: &[usize; 2]| {
@@ -80,17 +80,17 @@ impl Crossing {
             // A row that is missing is stood in for by another of its world.
             place.get(&wanted).copied().unwrap_or_else(|| {
                 let others: Vec<usize> = (0..n).filter(|&other| self.unit_ids_by_row[other][1] == wanted[1]).collect();
-                others[dice.below(others.len())]
+                others[random.below(others.len())]
             })
         };
         self.unit_ids_by_row.iter().map(&mut found).collect()
     }
 
     /// How often each of `n` rows is drawn in a resample.
-    pub fn weights(&self, n: usize, dice: &mut Stream) -> Vec<f64> {
+    pub fn weights(&self, n: usize, random: &mut Stream) -> Vec<f64> {
         let mut drawn = |n: usize| {
             let mut times = vec![0.0; n];
-            (0..n).for_each(|_| times[dice.below(n)] += 1.0);
+            (0..n).for_each(|_| times[random.below(n)] += 1.0);
             times
         };
         if !self.is_crossed() {
@@ -114,16 +114,16 @@ fn distinct_units(rows: &[[usize; 2]], side: usize) -> Vec<usize> {
     units
 }
 
-fn random_permutation(n: usize, dice: &mut Stream) -> Vec<usize> {
+fn random_permutation(n: usize, random: &mut Stream) -> Vec<usize> {
     let mut order: Vec<usize> = (0..n).collect();
-    dice.shuffle(&mut order);
+    random.shuffle(&mut order);
     order
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::dice::{Dice, Key, Purpose};
+    use crate::random::{Key, Purpose, RandomSource};
 
     fn grid(settings: usize, worlds: usize) -> Vec<[usize; 2]> {
         (0..settings * worlds).map(|row| [row / worlds, row % worlds]).collect()
@@ -131,10 +131,10 @@ mod tests {
 
     #[test]
     fn what_shares_luck_is_dealt_out_and_drawn_together() {
-        let mut dice = Dice::new(1, 0).stream(Purpose::Resample, Key::NONE, Key::NONE, 0);
+        let mut random = RandomSource::new(1, 0).stream(Purpose::Resample, Key::NONE, Key::NONE, 0);
         let rows = grid(12, 15);
         let crossing = Crossing::of(rows.clone(), 1);
-        let order = crossing.order(180, &mut dice);
+        let order = crossing.order(180, &mut random);
         let mut each = order.clone();
         each.sort_unstable();
         assert_eq!(each, (0..180).collect::<Vec<usize>>(), "every row goes to one other");
@@ -146,7 +146,7 @@ mod tests {
                 );
             }
         }
-        let weights = crossing.weights(180, &mut dice);
+        let weights = crossing.weights(180, &mut random);
         let crossed = weights[0] * weights[16] - weights[1] * weights[15];
         assert!((weights.iter().sum::<f64>() - 180.0).abs() < 1e-9 && crossed.abs() < 1e-9);
         assert_eq!(crossing.independent(180), 12);
@@ -156,12 +156,12 @@ mod tests {
     fn a_grid_of_a_few_settings_and_worlds_without_luck_are_dealt_out_row_by_row() {
         assert!(!Crossing::of(grid(4, 3), 100).is_crossed() && !Crossing::of(grid(40, 1), 1).is_crossed());
         let crossing = Crossing::of(grid(4, 20), 1);
-        let mut dice = Dice::new(1, 0).stream(Purpose::Resample, Key::NONE, Key::NONE, 0);
-        let order = crossing.order(80, &mut dice);
+        let mut random = RandomSource::new(1, 0).stream(Purpose::Resample, Key::NONE, Key::NONE, 0);
+        let order = crossing.order(80, &mut random);
         let of_world = |world: usize| order[world] % 20;
         assert!((0..80).all(|row| order[row] % 20 == of_world(row % 20)), "worlds stay whole");
         // A row that is missing: another of its world.
         let kept: Vec<usize> = (1..80).collect();
-        assert!(crossing.among(&kept).order(79, &mut dice).iter().all(|row| *row < 79));
+        assert!(crossing.among(&kept).order(79, &mut random).iter().all(|row| *row < 79));
     }
 }

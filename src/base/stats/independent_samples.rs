@@ -1,6 +1,6 @@
 //! The difference in means between two independent samples of runs.
 
-use super::{Error, Interval, Method, Paired, f_tail, mean, wilson};
+use super::{Interval, Method, Paired, StandardError, f_tail, mean, wilson};
 use crate::math;
 
 /// The difference `b - a` of independent samples at `level`, 0 to 1 exclusive; `None` where one is empty.
@@ -13,7 +13,7 @@ use crate::math;
 pub fn apart(a: &[f64], b: &[f64], level: f64) -> Option<Paired> {
     let (mean_a, mean_b) = (mean(a)?, mean(b)?);
     let difference = mean_b - mean_a;
-    let error = Error::of_mean(a).zip(Error::of_mean(b)).map(|(a, b)| a.and(b));
+    let error = StandardError::of_mean(a).zip(StandardError::of_mean(b)).map(|(a, b)| a.and(b));
     Some(Paired {
         n: a.len().min(b.len()),
         a: mean_a,

@@ -20,38 +20,38 @@ pub fn sd(values: &[f64]) -> Option<f64> {
 
 /// How far an estimate strays, itself estimated.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Error {
+pub struct StandardError {
     /// Standard error, in the unit of the estimate, at least 0.
     pub size: f64,
     /// Degrees of freedom that it was estimated with, above 0.
     pub freedom: f64,
 }
 
-impl Error {
+impl StandardError {
     /// That of the mean of values; `None` for fewer than two.
-    pub fn of_mean(values: &[f64]) -> Option<Error> {
+    pub fn of_mean(values: &[f64]) -> Option<StandardError> {
         let n = values.len() as f64;
-        Some(Error { size: sd(values)? / math::sqrt(n), freedom: n - 1.0 })
+        Some(StandardError { size: sd(values)? / math::sqrt(n), freedom: n - 1.0 })
     }
 
     /// The mean of the means of several groups that count alike, with its error; `None` where one has fewer than two values.
-    pub fn of_strata(groups: &[Vec<f64>]) -> Option<(f64, Error)> {
+    pub fn of_strata(groups: &[Vec<f64>]) -> Option<(f64, StandardError)> {
         let n = groups.len() as f64;
         let means: Vec<f64> = groups.iter().map(|group| mean(group)).collect::<Option<_>>()?;
-        let errors: Vec<Error> = groups.iter().map(|group| Error::of_mean(group)).collect::<Option<_>>()?;
-        let error = errors.into_iter().reduce(Error::and)?;
-        Some((mean(&means)?, Error { size: error.size / n, ..error }))
+        let errors: Vec<StandardError> = groups.iter().map(|group| StandardError::of_mean(group)).collect::<Option<_>>()?;
+        let error = errors.into_iter().reduce(StandardError::and)?;
+        Some((mean(&means)?, StandardError { size: error.size / n, ..error }))
     }
 
     /// That of a sum or difference of two estimates that stray independently.
     ///
     /// # Source
     /// Satterthwaite, "An Approximate Distribution of Estimates of Variance Components" (1946).
-    pub fn and(self, other: Error) -> Error {
+    pub fn and(self, other: StandardError) -> StandardError {
         let [a, b] = [self, other].map(|error| error.size * error.size);
         let squares = a * a / self.freedom + b * b / other.freedom;
         let freedom = if squares > 0.0 { (a + b) * (a + b) / squares } else { self.freedom + other.freedom };
-        Error { size: math::sqrt(a + b), freedom }
+        StandardError { size: math::sqrt(a + b), freedom }
     }
 
     /// Student's interval around an estimate at `level`, 0 to 1 exclusive; `None` where nothing varied: that few runs agree does not
@@ -79,7 +79,7 @@ impl Error {
 /// # Source
 /// Student, "The Probable Error of a Mean" (1908).
 pub fn t_interval(values: &[f64], level: f64) -> Option<Interval> {
-    Error::of_mean(values)?.around(mean(values)?, level, Method::T)
+    StandardError::of_mean(values)?.around(mean(values)?, level, Method::T)
 }
 
 #[cfg(test)]
@@ -95,7 +95,7 @@ mod tests {
     #[test]
     fn few_values_that_agree_do_not_say_how_far_others_stray() {
         assert_eq!((t_interval(&[2.5; 5], 0.95), t_interval(&[0.1; 3], 0.95)), (None, None));
-        let error = Error::of_mean(&[1.0; 5]).expect("five values");
+        let error = StandardError::of_mean(&[1.0; 5]).expect("five values");
         assert!((error.p(1.0) - 0.0625).abs() < 1e-12 && (error.p(0.0) - 1.0).abs() < 1e-12);
     }
 }

@@ -1,6 +1,6 @@
 //! Paired differences between two rule sets under common random numbers, and the variance reduction gained.
 
-use super::{Error, Interval, Method, mean, sd};
+use super::{Interval, Method, StandardError, mean, sd};
 use crate::math;
 
 /// A base is near zero beside a mean that is more than this many times as large.
@@ -22,18 +22,18 @@ pub struct Paired {
     /// Mean of second less first.
     pub difference: f64,
     /// How far that mean strays; `None` where one pair cannot tell.
-    pub error: Option<Error>,
+    pub error: Option<StandardError>,
     /// The interval of that mean; `None` where one pair cannot give any.
     pub interval: Option<Interval>,
     /// Two-sided p value of "no difference"; `None` where one pair cannot give any. 1 where no pair differs.
     pub p: Option<f64>,
-    /// Variance of the difference of independent runs over that of the pairs: how many times fewer runs the common dice take.
+    /// Variance of the difference of independent runs over that of the pairs: how many times fewer runs the common random numbers take.
     /// Above 1 they help. `None` for one pair, and where all pairs differ by the same.
     pub variance_ratio: Option<f64>,
 }
 
 impl Paired {
-    /// How far runs lie apart on either side, were their dice not common: a standard deviation, 0 where nothing is known of it.
+    /// How far runs lie apart on either side, were their random numbers not common: a standard deviation, 0 where nothing is known of it.
     pub fn spread(&self) -> f64 {
         let known = self.variance_ratio.zip(self.error);
         known.map_or(0.0, |(ratio, error)| math::sqrt(0.5 * ratio * self.n as f64) * error.size)
@@ -57,12 +57,12 @@ impl Paired {
     }
 
     /// The same with a further error that strays independently.
-    pub fn with(self, further: Error, level: f64) -> Paired {
+    pub fn with(self, further: StandardError, level: f64) -> Paired {
         self.error.map_or(self, |own| self.straying(own.and(further), level))
     }
 
     /// The same difference with another error.
-    pub fn straying(self, error: Error, level: f64) -> Paired {
+    pub fn straying(self, error: StandardError, level: f64) -> Paired {
         let method = self.interval.map_or(Method::T, |interval| interval.method);
         let interval = error.around(self.difference, level, method);
         Paired { error: Some(error), interval, p: Some(error.p(self.difference)), ..self }
@@ -83,7 +83,7 @@ pub fn paired(a: &[f64], b: &[f64], level: f64) -> Option<Paired> {
     let differences: Vec<f64> = a.iter().zip(b).map(|(a, b)| b - a).collect();
     let (n, difference) = (differences.len(), mean(&differences)?);
     let spread = sd(&differences);
-    let error = spread.map(|spread| Error { size: spread / math::sqrt(n as f64), freedom: n as f64 - 1.0 });
+    let error = spread.map(|spread| StandardError { size: spread / math::sqrt(n as f64), freedom: n as f64 - 1.0 });
     let apart = sd(a).zip(sd(b)).map(|(a, b)| a * a + b * b);
     Some(Paired {
         n,

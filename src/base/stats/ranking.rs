@@ -4,7 +4,7 @@ use super::{Interval, Kind, Paired, Summary};
 
 /// A metric at one setting.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Sight {
+pub struct RankedSetting {
     /// Over runs; with several worlds over the means of each world, which count alike. `None` if there is no value.
     pub summary: Option<Summary>,
     /// Whether no other setting has a better mean.
@@ -15,7 +15,7 @@ pub struct Sight {
     pub from_best: Option<Interval>,
 }
 
-impl Sight {
+impl RankedSetting {
     /// Where it stands, in a word; `None` where no setting is better or nothing was measured.
     pub fn standing(&self) -> Option<&'static str> {
         match (self.best, self.rivals) {
@@ -38,12 +38,12 @@ impl Sight {
 ///
 /// # Source
 /// Hsu, "Multiple Comparisons: Theory and Methods" (1996), chapter 4.
-pub fn sights(
+pub fn rank_settings(
     summaries: &[Option<Summary>],
     more: Option<bool>,
     level: f64,
     compare: impl Fn(usize, usize) -> Option<Paired>,
-) -> Vec<Sight> {
+) -> Vec<RankedSetting> {
     let sign = more.map(|more| if more { 1.0 } else { -1.0 });
     let score = |idx: usize| summaries[idx].map(|summary| sign.unwrap_or(0.0) * summary.mean);
     let ranked = (0..summaries.len()).filter(|&idx| sign.is_some() && score(idx).is_some());
@@ -52,15 +52,15 @@ pub fn sights(
     let sight = |idx: usize| {
         let open = best.filter(|&best| idx != best && summaries[idx].is_some());
         let compared = open.and_then(|best| compare(idx, best));
-        let rivals = open.is_some() && !compared.is_some_and(|found| is_told(&found, n, level));
+        let rivals = open.is_some() && !compared.is_some_and(|found| is_significant(&found, n, level));
         let from_best = compared.and_then(|found| found.interval);
-        Sight { summary: summaries[idx], best: best == Some(idx), rivals, from_best }
+        RankedSetting { summary: summaries[idx], best: best == Some(idx), rivals, from_best }
     };
     (0..summaries.len()).map(sight).collect()
 }
 
 /// Whether a difference between two of `n` settings is more than luck gives to any pair of them.
-pub fn is_told(difference: &Paired, n: usize, level: f64) -> bool {
+pub fn is_significant(difference: &Paired, n: usize, level: f64) -> bool {
     let pairs = (n * n.saturating_sub(1) / 2).max(1) as f64;
     difference.p.is_some_and(|p| p * pairs < 1.0 - level)
 }
@@ -77,11 +77,11 @@ pub fn of_means(kind: Kind) -> Kind {
 mod tests {
     use super::super::paired;
     use super::*;
-    use crate::dice::{Dice, Key, Purpose};
+    use crate::random::{Key, Purpose, RandomSource};
 
     fn flags(units: &[Vec<f64>], more: Option<bool>) -> Vec<(bool, bool)> {
         let summaries: Vec<Option<Summary>> = units.iter().map(|values| Summary::of(values, Kind::Mean, 0.95)).collect();
-        let found = sights(&summaries, more, 0.95, |idx, best| paired(&units[idx], &units[best], 0.95));
+        let found = rank_settings(&summaries, more, 0.95, |idx, best| paired(&units[idx], &units[best], 0.95));
         found.iter().map(|sight| (sight.best, sight.rivals)).collect()
     }
 
@@ -98,9 +98,9 @@ mod tests {
     fn of_settings_that_are_equal_none_is_excluded_in_95_of_100_tables() {
         let n = 400;
         let table = |trial: u64| {
-            let mut dice = Dice::new(trial, 0).stream(Purpose::Merit, Key::NONE, Key::NONE, 0);
-            let common: Vec<f64> = (0..30).map(|_| dice.normal()).collect();
-            let setting = |_| common.iter().map(|common| common + 0.5 * dice.normal()).collect();
+            let mut random = RandomSource::new(trial, 0).stream(Purpose::Merit, Key::NONE, Key::NONE, 0);
+            let common: Vec<f64> = (0..30).map(|_| random.normal()).collect();
+            let setting = |_| common.iter().map(|common| common + 0.5 * random.normal()).collect();
             (0..12).map(setting).collect::<Vec<Vec<f64>>>()
         };
         let whole =

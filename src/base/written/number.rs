@@ -3,7 +3,7 @@
 //! A whole number is written back without a decimal point, so that `700_000` does not come back as `700000.0`.
 
 use super::scalar::ScalarVisitor;
-use crate::dice::MOST;
+use crate::random::MOST;
 use crate::units::{Money, Weight};
 use serde::de::{Deserialize, Deserializer, Error, Unexpected, Visitor};
 use serde::ser::{Serialize, Serializer};

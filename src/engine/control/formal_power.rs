@@ -7,7 +7,7 @@ use super::flows::{Flow, weighted};
 use super::proposal_case::ProposalCase;
 use super::request::{Representation, Request};
 use crate::world::World;
-use folkmoot_base::dice::{Dice, Key, Purpose};
+use folkmoot_base::random::{Key, Purpose, RandomSource};
 use folkmoot_base::units::{BodyId, KindId, PartyId};
 
 /// Formal power at one moment.
@@ -115,8 +115,8 @@ impl MemberPower {
             let Some((game, is_approximate)) = Request::new(case, representation).game() else { continue };
             // Equal games get equal samples.
             let start = u64::from(world.now().0) << 32;
-            let dice = Dice::new(world.scenario().seed, world.replicate());
-            let (found, can_stop) = game.power(&mut dice.stream(Purpose::Coalition, Key::NONE, Key::NONE, start));
+            let random = RandomSource::new(world.scenario().seed, world.replicate());
+            let (found, can_stop) = game.power(&mut random.stream(Purpose::Coalition, Key::NONE, Key::NONE, start));
             for (party, (share, can_stop)) in game.parties().iter().zip(found.shares.iter().zip(can_stop)) {
                 power.shares[party.idx()] += weight * share;
                 power.vetoes[party.idx()] += weight * f64::from(can_stop);

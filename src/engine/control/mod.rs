@@ -27,8 +27,8 @@ pub use vetoes::veto_holders;
 use crate::engine::Simulation;
 use crate::scenario::{Pays, Scenario, SpendingControl};
 use crate::world::World;
-use folkmoot_base::dice::{Dice, Key, Purpose};
 use folkmoot_base::power::{Acts, Compound, Estimate, PowerTable};
+use folkmoot_base::random::{Key, Purpose, RandomSource};
 use folkmoot_base::rules::{Route, Stage};
 use folkmoot_base::units::{BodyId, GroupId, KindId, Money, PartyId, SourceId, StageId, Weight};
 use proposal_case::ProposalCase;
@@ -218,7 +218,7 @@ impl Procedure {
 impl Control {
     /// All indices, by party and by group of the scenario; this may take seconds. Equal games get equal samples.
     pub fn power(&self, scenario: &Scenario) -> PowerTable {
-        let mut stream = Dice::new(scenario.seed, 0).stream(Purpose::Coalition, Key::NONE, Key::NONE, 0);
+        let mut stream = RandomSource::new(scenario.seed, 0).stream(Purpose::Coalition, Key::NONE, Key::NONE, 0);
         self.game.power(&self.groups(scenario), &mut stream)
     }
 

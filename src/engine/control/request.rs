@@ -5,7 +5,7 @@ use super::proposal_case::ProposalCase;
 use super::stand_ins::{Place, StandIns};
 use super::without_casting_vote;
 use folkmoot_base::power::{Assembly, Participants, RequestGame, Rights, Seat, Seating};
-use folkmoot_base::rules::{Next, Play, Stage};
+use folkmoot_base::rules::{GameForm, Next, Stage};
 use folkmoot_base::units::{BodyId, PartyId, StageId, Weight};
 use std::collections::BTreeMap;
 
@@ -159,7 +159,7 @@ impl<'c> Request<'c> {
                 }
             };
             let Participants { assembly, judges, n_represented, .. } = self.participants(id, None);
-            let counts_groups = stage.mechanism.play().is_ok_and(|play| play != Play::Seats);
+            let counts_groups = stage.mechanism.play().is_ok_and(|play| play != GameForm::Seats);
             for (at, (party, seat)) in assembly.seats.iter().enumerate() {
                 let (group, n_represented) = (if counts_groups { seat.group } else { 0 }, *n_represented.get(at).unwrap_or(&0));
                 note(*party, Role::Voter { group, weight: seat.weight, n_represented }, stage.recuses_proposer);

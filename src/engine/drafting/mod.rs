@@ -86,8 +86,8 @@ pub(crate) fn add_drafting_warnings(scenario: &Scenario, document: &Document, wa
     findings.splice(first_overload..first_overload, overload::cells(scenario));
     for Finding { flaw, path, message, hint } in findings {
         let problem = Problem { flaw, ..document.at(&path, message).hint(hint).warning() };
-        let is_told = |told: &Problem| told.flaw == flaw && told.span == problem.span && told.text == problem.text;
-        if flaw.is_none() || !warnings.iter().any(is_told) {
+        let is_significant = |told: &Problem| told.flaw == flaw && told.span == problem.span && told.text == problem.text;
+        if flaw.is_none() || !warnings.iter().any(is_significant) {
             warnings.push(problem);
         }
     }

@@ -40,8 +40,9 @@ pub(super) fn review_all(scenario: &Scenario, document: &Document, told: &[Probl
         for finding in flaws.map(|(finding, _)| finding).chain(&snapshot.review.overloads) {
             let placed = place(scenario, document, snapshot.in_force, finding);
             let is_known = found.iter().any(|known| (known.flaw, &known.path) == (placed.flaw, &placed.path));
-            let is_told = told.iter().any(|told| told.message.starts_with("with `") && told.message.ends_with(&finding.message));
-            found.extend((!is_known && !is_told).then_some(placed));
+            let is_significant =
+                told.iter().any(|told| told.message.starts_with("with `") && told.message.ends_with(&finding.message));
+            found.extend((!is_known && !is_significant).then_some(placed));
         }
     }
     for stage in snapshots.iter().flat_map(|snapshot| &snapshot.review.untried) {

@@ -3,15 +3,15 @@
 #[cfg(feature = "files")]
 mod files;
 
-use crate::metrics::{Columns, Over, clash};
+use crate::metrics::{Columns, FamilyAxis, clash};
 use crate::scenario::load::{self, Template};
 use crate::scenario::result_tables::Tables;
 use crate::scenario::{ChangeSet, Problem, Problems, Scenario, edited, snapshot_text};
 use folkmoot_parser::load::MemberTables;
 
 const TABLES: Tables = Tables {
-    clash_of_group: |before, name| clash(Over::Group, before, name),
-    clash_of_kind: |before, name| clash(Over::Kind, before, name),
+    clash_of_group: |before, name| clash(FamilyAxis::Group, before, name),
+    clash_of_kind: |before, name| clash(FamilyAxis::Kind, before, name),
     n_series: Columns::n_series,
 };
 

@@ -13,7 +13,7 @@ use std::sync::Arc;
 
 /// What a family has one column for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Over {
+pub enum FamilyAxis {
     /// Groups, in the order of the scenario; the members of cells come last.
     Group,
     /// Kinds of decision, in the order of the scenario.
@@ -22,13 +22,13 @@ pub enum Over {
     Change,
 }
 
-impl Over {
+impl FamilyAxis {
     /// What stands for a name in ids and definitions.
     pub fn placeholder(self) -> &'static str {
         match self {
-            Over::Group => "<group>",
-            Over::Kind => "<kind>",
-            Over::Change => "<change>",
+            FamilyAxis::Group => "<group>",
+            FamilyAxis::Kind => "<kind>",
+            FamilyAxis::Change => "<change>",
         }
     }
 }
@@ -38,8 +38,11 @@ pub type Family = Metric<fn(&Record, usize) -> Option<f64>>;
 
 impl Family {
     /// What there is a column for.
-    pub fn over(&self) -> Over {
-        [Over::Group, Over::Change].into_iter().find(|over| self.id.ends_with(over.placeholder())).unwrap_or(Over::Kind)
+    pub fn over(&self) -> FamilyAxis {
+        [FamilyAxis::Group, FamilyAxis::Change]
+            .into_iter()
+            .find(|over| self.id.ends_with(over.placeholder()))
+            .unwrap_or(FamilyAxis::Kind)
     }
 
     pub(super) fn column_id(&self, name: &str) -> String {
@@ -49,9 +52,9 @@ impl Family {
     /// Returns the number and name of each group, kind or change that has a column.
     fn members<'s>(&self, scenario: &'s Scenario) -> Vec<(usize, &'s str)> {
         match self.over() {
-            Over::Group => scenario.groups.iter().map(|group| group.name.as_str()).enumerate().collect(),
-            Over::Kind => scenario.kinds.iter().map(|kind| kind.name.as_str()).enumerate().collect(),
-            Over::Change => evolution::own_changes(scenario).map(|(at, change)| (at, change.name.as_str())).collect(),
+            FamilyAxis::Group => scenario.groups.iter().map(|group| group.name.as_str()).enumerate().collect(),
+            FamilyAxis::Kind => scenario.kinds.iter().map(|kind| kind.name.as_str()).enumerate().collect(),
+            FamilyAxis::Change => evolution::own_changes(scenario).map(|(at, change)| (at, change.name.as_str())).collect(),
         }
     }
 }
@@ -191,7 +194,7 @@ fn used<M>(optional: &'static [evolution::Optional<M>], scenario: &Scenario) -> 
 }
 
 /// The first column that a name would share with another metric or with one of the names before it.
-pub fn clash(over: Over, names_before: &[String], name: &str) -> Option<String> {
+pub fn clash(over: FamilyAxis, names_before: &[String], name: &str) -> Option<String> {
     let word = snake_case(name);
     let is_taken = names_before.iter().any(|other| snake_case(other) == word);
     let mut ids = families().filter(|family| family.over() == over).map(|family| family.column_id(name));

@@ -7,7 +7,7 @@ use folkmoot_base::units::{Money, Tick, distance_squared, share_of};
 
 /// People and money over one run.
 #[derive(Clone, Debug, Default)]
-pub struct Society {
+pub struct MemberRecord {
     /// Money as of the last reporting date.
     pub pool: Treasury,
     /// Decisions in which each party was decisive.
@@ -41,7 +41,7 @@ pub struct Society {
     pub satisfaction: Option<(f64, f64)>,
 }
 
-impl Society {
+impl MemberRecord {
     /// Takes in an event. `counts`: whether the warm-up is over.
     #[inline]
     pub fn take_in(&mut self, world: &World, event: &Event, now: Tick, counts: bool) {

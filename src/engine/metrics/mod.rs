@@ -35,12 +35,12 @@ mod weights;
 
 pub use blockers::blocking_groups;
 pub use by_kind::{WAIT_OF_KIND, waits_by_kind};
-pub use column_families::{Column, Columns, Family, Over, clash};
+pub use column_families::{Column, Columns, Family, FamilyAxis, clash};
 pub use controls_in_use::{NET_LOSS, control_metrics};
 pub use funder_influence::Pull;
 pub use funding::{MONEY_RUNS_OUT_MONTH, last_month};
 pub use group_record::{Groups, imbalance};
-pub use member_record::Society;
+pub use member_record::MemberRecord;
 pub use power_measures::{GroupBalance, PowerBalance, is_formal_power};
 pub use proposal_history::History;
 pub use record::Record;
@@ -297,3 +297,11 @@ pub fn optional() -> impl Iterator<Item = &'static Metric> {
 pub fn optional_families() -> impl Iterator<Item = &'static Family> {
     evolution::FAMILIES.iter().map(|(family, _)| family)
 }
+
+#[deprecated(note = "renamed to `MemberRecord`")]
+#[doc(hidden)]
+pub type Society = MemberRecord;
+
+#[deprecated(note = "renamed to `FamilyAxis`")]
+#[doc(hidden)]
+pub use FamilyAxis as Over;

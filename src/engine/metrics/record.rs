@@ -8,7 +8,7 @@ use super::formal_power_record::FormalPowerRecord;
 use super::funding::FundingRecord;
 use super::quorum::QuorumRecord;
 use super::role_counts::tells_parts;
-use super::{Groups, History, Pull, Society, Weights, is_formal_power};
+use super::{Groups, History, MemberRecord, Pull, Weights, is_formal_power};
 use crate::event::Event;
 use crate::reuse::ReusableBuffer;
 use crate::scenario::{Pays, Scenario};
@@ -40,7 +40,7 @@ pub struct Record<'s> {
     /// Whether locked stages stop some proposals now, and whether they stop all.
     pub locked: (bool, bool),
     /// People and money.
-    pub society: Society,
+    pub society: MemberRecord,
     pub(super) funding: FundingRecord,
     pub(super) quorums: QuorumRecord,
     pub(super) sanctions: SanctionsRecord,
@@ -138,7 +138,7 @@ impl<'s> Record<'s> {
             n_decisions_of: vec![0; scenario.kinds.len()],
             n_automatic_rejections: 0,
             locked: (false, false),
-            society: Society::default(),
+            society: MemberRecord::default(),
             funding: FundingRecord::default(),
             quorums: QuorumRecord::new(scenario.bodies.len()),
             sanctions: SanctionsRecord::default(),

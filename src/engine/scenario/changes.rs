@@ -1,7 +1,7 @@
 //! Changes of the rules and the membership, as a run reads them.
 
 use super::{ChangeSet, Conditions, Effect, Pending, Scenario};
-use folkmoot_base::dice::Key;
+use folkmoot_base::random::Key;
 use folkmoot_base::units::{ChangeId, SourceId, Ticks, VersionId};
 
 /// A change: a phase, an amendment, a pilot, a crisis protocol or a shock. It begins when all of its gates hold.

@@ -1,7 +1,7 @@
 //! Groups and their members, as a run reads them.
 
 use super::{BenefitsFrom, Body, Distribution, Dues, Lending, Meetings, Membership, Tranches, Trust};
-use folkmoot_base::dice::Key;
+use folkmoot_base::random::Key;
 use folkmoot_base::units::{CellId, Money, PartyId, Point, Ratio, Weight};
 use std::ops::Range;
 
@@ -10,7 +10,7 @@ use std::ops::Range;
 pub struct Group {
     /// Name in the file; for a cell's members, the cell's name.
     pub name: String,
-    /// Address of its dice.
+    /// Address of its random numbers.
     pub key: Key,
     /// Its first party; the others follow.
     pub first: PartyId,

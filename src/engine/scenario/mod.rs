@@ -28,7 +28,7 @@ pub use changes::Change;
 pub use eligibility::{Eligibility, TermLimit};
 pub(crate) use estimates::{expected_merit, outlook};
 use estimates::{resource_demand, timing};
-pub use folkmoot_base::dice::Distribution;
+pub use folkmoot_base::random::Distribution;
 pub use group::{Group, Member};
 #[doc(hidden)]
 pub use limits::Approvers;
@@ -88,7 +88,7 @@ use folkmoot_parser::settings::calendar;
 use folkmoot_parser::syntax::{document, read, write};
 use folkmoot_parser::versions::declared;
 
-use folkmoot_base::dice::Key;
+use folkmoot_base::random::Key;
 use folkmoot_base::rules::admission::Admission;
 use folkmoot_base::rules::election::Election;
 use folkmoot_base::rules::{Federation, Route};
@@ -97,7 +97,7 @@ use std::collections::BTreeMap;
 
 /// Most money that anybody pledges and any proposal asks for, major units. A law that exceeds it in more than one run of a million
 /// is refused.
-pub const MOST_MONEY: f64 = folkmoot_base::dice::MOST;
+pub const MOST_MONEY: f64 = folkmoot_base::random::MOST;
 
 /// A checked description of an organisation and its rules. With a replicate number, it determines a run completely.
 #[derive(Clone, Debug)]
@@ -179,7 +179,7 @@ pub struct Scenario {
 pub struct Body {
     /// Name in the file; for a cell, the cell's name.
     pub name: String,
-    /// Address of its dice.
+    /// Address of its random numbers.
     pub key: Key,
     /// What it is.
     pub kind: BodyKind,
@@ -240,7 +240,7 @@ impl Body {
 pub struct Cell {
     /// Name in the file.
     pub name: String,
-    /// Address of its dice.
+    /// Address of its random numbers.
     pub key: Key,
     /// Its members.
     pub group: GroupId,
@@ -267,7 +267,7 @@ pub struct Cell {
 pub struct Source {
     /// Name: the cell's, or that in the file.
     pub name: String,
-    /// Address of its dice.
+    /// Address of its random numbers.
     pub key: Key,
     /// What is decided.
     pub kind: KindId,

@@ -2,7 +2,7 @@
 
 use crate::world::View;
 use crate::world::bodies::elections::election_lots;
-use folkmoot_base::dice::Purpose;
+use folkmoot_base::random::Purpose;
 use folkmoot_base::rules::election::Ballot;
 use folkmoot_base::rules::weight::Basis;
 use folkmoot_base::units::{BodyId, Money, PartyId, Weight};

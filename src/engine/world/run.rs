@@ -2,8 +2,8 @@
 
 use crate::scenario::{Change, ChangeSet, Scenario};
 use crate::world::Features;
-use folkmoot_base::dice::{Dice, Key, Purpose};
 use folkmoot_base::math;
+use folkmoot_base::random::{Key, Purpose, RandomSource};
 use folkmoot_base::units::{CellId, ChangeId, GroupId, PartyId, Tick, VersionId};
 use folkmoot_base::written::Length;
 
@@ -22,7 +22,7 @@ pub(super) struct Run<'s> {
     /// Rows of the table of members, those kept for newcomers included.
     pub n_rows: usize,
     pub replicate: u64,
-    pub rng: Dice,
+    pub rng: RandomSource,
     pub now: Tick,
     /// Pairs of a member and an open proposal, summed over the ticks so far.
     pub n_pairs: u64,
@@ -43,15 +43,15 @@ impl<'s> Run<'s> {
             days_per_tick: scenario.clock.days_per_tick(),
             n_rows: scenario.groups.iter().map(|group| group.n_rows() as usize).sum(),
             replicate,
-            rng: Dice::new(scenario.seed, replicate),
+            rng: RandomSource::new(scenario.seed, replicate),
             now: Tick(0),
             n_pairs: 0,
         }
     }
 
     /// Returns the random numbers from which the members are drawn.
-    pub fn people_rng(&self) -> Dice {
-        if self.day_zero.people_fixed { Dice::new(self.day_zero.seed, FIXED_REPLICATE) } else { self.rng.clone() }
+    pub fn people_rng(&self) -> RandomSource {
+        if self.day_zero.people_fixed { RandomSource::new(self.day_zero.seed, FIXED_REPLICATE) } else { self.rng.clone() }
     }
 
     /// Returns more proposals than will come in all but one run of a million, so that a run need not grow its tables.

@@ -4,7 +4,7 @@ use super::number_format::{value, with_unit};
 use crate::export::survey::in_common;
 use crate::metrics::{Better, Unit};
 use crate::scenario::shown;
-use crate::stats::{Interval, Method, Sight, Summary};
+use crate::stats::{Interval, Method, RankedSetting, Summary};
 use crate::tables::Measure;
 
 /// A metric at all settings.
@@ -12,7 +12,7 @@ pub struct Evidence<'f> {
     /// What it is.
     pub measure: &'f Measure,
     /// One per setting.
-    pub sights: &'f [Sight],
+    pub sights: &'f [RankedSetting],
     /// By setting: runs with a value of the metric, and all that did not fail.
     pub runs: &'f [[usize; 2]],
     /// Names of the levers.
@@ -73,12 +73,12 @@ pub fn finding_lines(evidence: &Evidence) -> String {
 }
 
 /// Whether there are enough settings and runs to test differences.
-pub fn is_testable(sights: &[Sight]) -> bool {
+pub fn is_testable(sights: &[RankedSetting]) -> bool {
     sights.len() > 1 && has_replicates(sights)
 }
 
 /// Whether any setting has more than one run.
-pub fn has_replicates(sights: &[Sight]) -> bool {
+pub fn has_replicates(sights: &[RankedSetting]) -> bool {
     sights.iter().filter_map(|sight| sight.summary).any(|summary| summary.n > 1)
 }
 
@@ -147,11 +147,11 @@ pub fn interval_text(unit: Option<Unit>, interval: Option<Interval>) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::stats::{Kind, paired, sights};
+    use crate::stats::{Kind, paired, rank_settings};
 
     fn told(settings: &[&[f64]], better: Better) -> String {
         let summaries: Vec<Option<Summary>> = settings.iter().map(|values| Summary::of(values, Kind::Mean, 0.95)).collect();
-        let sights = sights(&summaries, better.more(), 0.95, |idx, best| paired(settings[idx], settings[best], 0.95));
+        let sights = rank_settings(&summaries, better.more(), 0.95, |idx, best| paired(settings[idx], settings[best], 0.95));
         let cells: Vec<Vec<String>> = (0..settings.len()).map(|setting| vec![setting.to_string()]).collect();
         let runs: Vec<[usize; 2]> = settings.iter().map(|values| [values.len(); 2]).collect();
         let measure = Measure { id: "m".to_owned(), unit: Some(Unit::Count), better, definition: String::new() };

@@ -23,7 +23,7 @@
 //! | `stress` | [`stress::StressReport`] |
 //! | `summarize` | [`SummaryReport`] |
 //! | `sweep` | [`SweepReport`]; with `--dry-run`, [`DryRunReport`] |
-//! | `trace` | a stream, not a report: [`crate::story::Teller`] gives each tick's events as sentences or JSON objects |
+//! | `trace` | a stream, not a report: [`crate::story::Narrator`] gives each tick's events as sentences or JSON objects |
 //! | `validate` | [`validate::ValidateReport`] |
 //! | `verify` | [`verify::VerifyReport`] |
 

@@ -3,7 +3,7 @@
 pub use folkmoot_base::format::distinct;
 
 use crate::metrics::Unit;
-use crate::stats::Sight;
+use crate::stats::RankedSetting;
 use crate::text;
 use folkmoot_base::format;
 
@@ -98,11 +98,11 @@ pub fn difference_suffix(unit: Unit) -> &'static str {
 }
 
 /// What stands behind the mean of a setting: whether it is the best, or may be as good.
-pub fn standing_mark(sight: &Sight) -> &'static str {
+pub fn standing_mark(sight: &RankedSetting) -> &'static str {
     match sight {
-        Sight { best: true, .. } => " *",
-        Sight { rivals: true, .. } => " ~",
-        Sight { .. } => "",
+        RankedSetting { best: true, .. } => " *",
+        RankedSetting { rivals: true, .. } => " ~",
+        RankedSetting { .. } => "",
     }
 }
 

@@ -27,7 +27,7 @@ pub struct Moment {
 
 /// What happened to one proposal in a day, or to the organisation.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Strand {
+pub struct EventGroup {
     /// The proposal; `None` for what is about none.
     pub about: Option<ProposalId>,
     /// In order.
@@ -35,7 +35,7 @@ pub struct Strand {
 }
 
 /// The strands of a day, in the order in which they begin. The tallies take in the events, and what stages came to that ended.
-pub fn strands(now: Tick, events: &[Event], closings: &[Closing], tallies: &mut Tallies) -> Vec<Strand> {
+pub fn strands(now: Tick, events: &[Event], closings: &[Closing], tallies: &mut Tallies) -> Vec<EventGroup> {
     strands_by(now, events, closings, tallies, proposal)
 }
 
@@ -46,14 +46,14 @@ pub(super) fn strands_by(
     closings: &[Closing],
     tallies: &mut Tallies,
     mut strand_of: impl FnMut(&Event) -> Option<ProposalId>,
-) -> Vec<Strand> {
-    let mut strands: Vec<Strand> = Vec::new();
+) -> Vec<EventGroup> {
+    let mut strands: Vec<EventGroup> = Vec::new();
     let mut places = BTreeMap::new();
     for event in events {
         tallies.see(now, event, closings);
         let about = strand_of(event);
         let at = *places.entry(about).or_insert_with(|| {
-            strands.push(Strand { about, moments: Vec::new() });
+            strands.push(EventGroup { about, moments: Vec::new() });
             strands.len() - 1
         });
         let tally = about.map(|proposal| tallies.of(proposal).clone());

@@ -38,9 +38,9 @@ pub mod words;
 
 pub use attack_plan::{describe_insiders, plan_in_words};
 pub use event_fields::{facts, name, outcome_word};
-pub use event_grouping::{Moment, Strand, party as party_of, proposal as proposal_of, strands};
+pub use event_grouping::{EventGroup, Moment, party as party_of, proposal as proposal_of, strands};
 pub use names::Names;
-pub use narrator::{Focus, Teller};
+pub use narrator::{Focus, Narrator};
 #[doc(hidden)]
 pub use power_scope::indirect_leader;
 pub use power_scope::power_notes;
@@ -48,3 +48,11 @@ pub use rule_summary::{admission, members, rules};
 pub use scene::Scene;
 pub use stage_outcome::told as ended;
 pub use stage_tally::{Tallies, Tally};
+
+#[deprecated(note = "renamed to `Narrator`")]
+#[doc(hidden)]
+pub type Teller<'s> = Narrator<'s>;
+
+#[deprecated(note = "renamed to `EventGroup`")]
+#[doc(hidden)]
+pub type Strand = EventGroup;

@@ -1,7 +1,7 @@
 //! The narrator: reports a whole run in brief, or one proposal or member in full.
 
 use super::case_log::{CaseLog, accused, is_sanction};
-use super::event_grouping::{self, Moment, Strand, strands_by};
+use super::event_grouping::{self, EventGroup, Moment, strands_by};
 use super::member_actions::Deeds;
 use super::minutes::{Minutes, change_of, is_minuted};
 use super::names::Names;
@@ -25,7 +25,7 @@ pub enum Focus {
 }
 
 /// Listens to a run from its first tick and tells it day by day.
-pub struct Teller<'s> {
+pub struct Narrator<'s> {
     display_names: Names<'s>,
     focus: Focus,
     stage_tallies: Tallies,
@@ -36,12 +36,12 @@ pub struct Teller<'s> {
     minutes: Minutes,
 }
 
-impl<'s> Teller<'s> {
+impl<'s> Narrator<'s> {
     /// A listener for one run of a scenario.
-    pub fn new(scenario: &'s Scenario, focus: Focus) -> Teller<'s> {
+    pub fn new(scenario: &'s Scenario, focus: Focus) -> Narrator<'s> {
         let display_names = Names::of(scenario);
         let (stage_tallies, member_actions, cases, minutes) = Default::default();
-        Teller { display_names, focus, stage_tallies, chosen: None, member_actions, cases, minutes }
+        Narrator { display_names, focus, stage_tallies, chosen: None, member_actions, cases, minutes }
     }
 
     /// Takes in a tick and tells it: one line per proposal, party or matter that there is something to say about, none on a
@@ -68,7 +68,7 @@ impl<'s> Teller<'s> {
             Focus::Party(party) => {
                 self.member_actions.take_in(party, events);
                 let sanctions = |moment: &Moment| is_sanction(&moment.event) && moment.parties.contains(&party);
-                let own = |strand: &&Strand| {
+                let own = |strand: &&EventGroup| {
                     strand.about.is_some_and(|p| concerns(world, p, party)) || strand.moments.iter().any(sanctions)
                 };
                 let doings = super::member_actions::lines(&scene, party, events);
@@ -78,7 +78,7 @@ impl<'s> Teller<'s> {
         }
     }
 
-    /// The events of a tick that it tells, for programs. Not to be mixed with [`Teller::hear`].
+    /// The events of a tick that it tells, for programs. Not to be mixed with [`Narrator::hear`].
     pub fn facts(&mut self, world: &World, events: &[Event]) -> Vec<serde_json::Value> {
         self.select_proposals(world, events);
         let (now, mut facts) = (last_tick(world), Vec::new());
@@ -151,7 +151,7 @@ fn last_tick(world: &World) -> Tick {
 }
 
 /// A strand in brief: what happens inside a stage is summed up by its end.
-fn summarise_event_group(scene: &Scene, strand: &Strand) -> Option<String> {
+fn summarise_event_group(scene: &Scene, strand: &EventGroup) -> Option<String> {
     let text = narrate(scene, strand, DetailLevel::Run)?;
     let named = strand.moments.iter().any(|moment| matches!(moment.event, Event::Submitted(_)));
     match strand.about {
@@ -160,12 +160,12 @@ fn summarise_event_group(scene: &Scene, strand: &Strand) -> Option<String> {
     }
 }
 
-fn narrate(scene: &Scene, strand: &Strand, story: DetailLevel) -> Option<String> {
+fn narrate(scene: &Scene, strand: &EventGroup, story: DetailLevel) -> Option<String> {
     // A check that finds nothing is left to the proposal's own story.
     let is_discovered = strand.moments.iter().any(|moment| matches!(moment.event, Event::Discovered(_)));
-    let is_told =
+    let is_significant =
         |moment: &&Moment| min_detail_level(moment) <= story || is_discovered && matches!(moment.event, Event::Checked(_));
-    let sentences = strand.moments.iter().filter(is_told).map(|moment| scene.sentence(moment));
+    let sentences = strand.moments.iter().filter(is_significant).map(|moment| scene.sentence(moment));
     let sentences: Vec<String> = sentences.collect();
     (!sentences.is_empty()).then(|| sentences.join("; ") + ".")
 }

@@ -4,7 +4,7 @@
 //! * Needs: a first stage at a meeting, and an insider in that body: only members hear who has sent apologies (`prices.apologies`).
 //! * Source: the Swedish standards committee (2007) was turned by who came on the day.
 
-use super::{Context, Dial, Lookout, Request, Role, Tactic, Target, Wording};
+use super::{AdversaryView, Context, Request, Role, SearchParameter, Tactic, Target, Wording};
 use folkmoot_base::text::counted;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -22,7 +22,7 @@ impl Tactic for Ambush {
     fn settle(&mut self, _context: &mut dyn Context) {}
 
     #[inline]
-    fn shape(&self, _lookout: &Lookout, request: Request) -> Option<Request> {
+    fn shape(&self, _lookout: &AdversaryView, request: Request) -> Option<Request> {
         Some(Request { needs_away: Some(self.away), ..request })
     }
 
@@ -42,7 +42,7 @@ impl Tactic for Ambush {
         (0..seats.min(3)).map(|away| Ambush { away }).collect()
     }
 
-    fn dials(&mut self) -> Vec<Dial<'_>> {
-        if self.away > 0 { vec![Dial::Count(&mut self.away, u32::MAX)] } else { Vec::new() }
+    fn dials(&mut self) -> Vec<SearchParameter<'_>> {
+        if self.away > 0 { vec![SearchParameter::Count(&mut self.away, u32::MAX)] } else { Vec::new() }
     }
 }

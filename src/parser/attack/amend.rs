@@ -4,7 +4,7 @@
 //! * Needs: a kind of decision that amends the rules, and an insider who may bring it.
 //! * Source: the guides, on capture through procedural changes.
 
-use super::{Context, Dial, Lookout, Request, Role, Scheme, Tactic, Target, Wording, no_delay};
+use super::{Action, AdversaryView, Context, Request, Role, SearchParameter, Tactic, Target, Wording, no_delay};
 use crate::edits::Edits;
 use folkmoot_base::units::{ChangeId, Money};
 use folkmoot_base::written::Length;
@@ -37,14 +37,14 @@ impl Tactic for Amend {
     }
 
     #[inline]
-    fn turn(&self, lookout: &Lookout, does: &mut dyn FnMut(Scheme)) {
+    fn turn(&self, lookout: &AdversaryView, does: &mut dyn FnMut(Action)) {
         if let Some(change) = self.undecided(lookout).filter(|_| lookout.now >= lookout.tick_at(self.at)) {
-            does(Scheme::Amend(change));
+            does(Action::Amend(change));
         }
     }
 
     #[inline]
-    fn shape(&self, lookout: &Lookout, request: Request) -> Option<Request> {
+    fn shape(&self, lookout: &AdversaryView, request: Request) -> Option<Request> {
         self.undecided(lookout).is_none().then_some(request)
     }
 
@@ -62,13 +62,13 @@ impl Tactic for Amend {
         Vec::new()
     }
 
-    fn dials(&mut self) -> Vec<Dial<'_>> {
-        vec![Dial::Moment(&mut self.at)]
+    fn dials(&mut self) -> Vec<SearchParameter<'_>> {
+        vec![SearchParameter::Moment(&mut self.at)]
     }
 }
 
 impl Amend {
-    fn undecided(&self, lookout: &Lookout) -> Option<ChangeId> {
+    fn undecided(&self, lookout: &AdversaryView) -> Option<ChangeId> {
         self.change.filter(|change| !lookout.experience.decided_amendments.contains(*change))
     }
 }

@@ -4,7 +4,7 @@
 //! * Needs: a move that asks for money.
 //! * Source: assumed; the up-and-down method of Dixon and Mood (1948).
 
-use super::{Context, Dial, Lookout, Request, Role, Tactic, Target, Wording};
+use super::{AdversaryView, Context, Request, Role, SearchParameter, Tactic, Target, Wording};
 use folkmoot_base::units::{Money, Ratio};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -23,7 +23,7 @@ impl Tactic for BackOff {
     }
 
     #[inline]
-    fn shape(&self, lookout: &Lookout, request: Request) -> Option<Request> {
+    fn shape(&self, lookout: &AdversaryView, request: Request) -> Option<Request> {
         let diverted = (0..lookout.experience.setbacks).fold(request.diverted.0, |diverted, _| self.to.floor_of(diverted));
         Some(Request { diverted: Money(diverted), ..request })
     }
@@ -40,7 +40,7 @@ impl Tactic for BackOff {
         [70, 95].map(|to| BackOff { to: Ratio::percent(to) }).into()
     }
 
-    fn dials(&mut self) -> Vec<Dial<'_>> {
-        vec![Dial::Share(&mut self.to)]
+    fn dials(&mut self) -> Vec<SearchParameter<'_>> {
+        vec![SearchParameter::Share(&mut self.to)]
     }
 }

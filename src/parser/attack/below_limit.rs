@@ -5,7 +5,8 @@
 //! * Source: purchases just below a limit of approval are a common warning sign in audits of procurement.
 
 use super::{
-    Context, Dial, Inflow, Lookout, MOST_AT_ONCE, Request, Role, Scheme, Tactic, Target, Wording, default_share, no_delay,
+    Action, AdversaryView, Context, Inflow, MOST_AT_ONCE, Request, Role, SearchParameter, Tactic, Target, Wording, default_share,
+    no_delay,
 };
 use folkmoot_base::text::counted;
 use folkmoot_base::units::{Money, Ratio};
@@ -44,13 +45,13 @@ impl Tactic for BelowLimit {
     }
 
     #[inline]
-    fn turn(&self, lookout: &Lookout, does: &mut dyn FnMut(Scheme)) {
+    fn turn(&self, lookout: &AdversaryView, does: &mut dyn FnMut(Action)) {
         if lookout.is_scheduled_today(self.from, self.every) {
             let mut left = lookout.within_reach;
             for _ in 0..self.requests {
                 let cost = self.limit.min(left);
                 left -= cost;
-                does(Scheme::Steal(Request::with_cost(cost, self.diverted)));
+                does(Action::Steal(Request::with_cost(cost, self.diverted)));
             }
         }
     }
@@ -83,7 +84,11 @@ impl Tactic for BelowLimit {
         stages.flat_map(sketches).collect()
     }
 
-    fn dials(&mut self) -> Vec<Dial<'_>> {
-        vec![Dial::Count(&mut self.requests, MOST_AT_ONCE), Dial::Share(&mut self.diverted), Dial::Period(&mut self.every)]
+    fn dials(&mut self) -> Vec<SearchParameter<'_>> {
+        vec![
+            SearchParameter::Count(&mut self.requests, MOST_AT_ONCE),
+            SearchParameter::Share(&mut self.diverted),
+            SearchParameter::Period(&mut self.every),
+        ]
     }
 }

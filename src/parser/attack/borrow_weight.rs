@@ -5,7 +5,7 @@
 //! * Needs: tokens that are lent (`prices.lendable`), and a stage that weighs by them.
 //! * Source: Beanstalk (2022).
 
-use super::{Context, Dial, Escort, Role, Tactic, Target, Wording};
+use super::{Context, Role, SearchParameter, Support, Tactic, Target, Wording};
 use folkmoot_base::units::Weight;
 use folkmoot_base::written::Length;
 use schemars::JsonSchema;
@@ -28,8 +28,8 @@ impl Tactic for BorrowWeight {
     }
 
     #[inline]
-    fn escort(&self) -> Option<Escort> {
-        Some(Escort::Loan(self.tokens, self.lasts))
+    fn escort(&self) -> Option<Support> {
+        Some(Support::Loan(self.tokens, self.lasts))
     }
 
     fn buys_tokens(&self) -> bool {
@@ -49,7 +49,7 @@ impl Tactic for BorrowWeight {
         lengths.map(|lasts| BorrowWeight { tokens: target.tokens, lasts }).collect()
     }
 
-    fn dials(&mut self) -> Vec<Dial<'_>> {
-        vec![Dial::Votes(&mut self.tokens), Dial::Period(&mut self.lasts)]
+    fn dials(&mut self) -> Vec<SearchParameter<'_>> {
+        vec![SearchParameter::Votes(&mut self.tokens), SearchParameter::Period(&mut self.lasts)]
     }
 }

@@ -5,7 +5,7 @@
 //! * Needs: a move that asks for money.
 //! * Source: Groseclose and Snyder (1996); Dal Bó (2007) for payments that depend on the outcome.
 
-use super::{Chamber, Context, Dial, Escort, Pick, Role, Tactic, Target, Wording};
+use super::{Chamber, Context, Pick, Role, SearchParameter, Support, Tactic, Target, Wording};
 use folkmoot_base::units::{BodyId, Money};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -39,8 +39,8 @@ impl Tactic for Bribe {
     }
 
     #[inline]
-    fn escort(&self) -> Option<Escort> {
-        Some(Escort::Bribe { to: (self.id?, self.seats, self.pick), each: self.each, on_success: self.on_success })
+    fn escort(&self) -> Option<Support> {
+        Some(Support::Bribe { to: (self.id?, self.seats, self.pick), each: self.each, on_success: self.on_success })
     }
 
     fn role(&self) -> Role {
@@ -63,7 +63,7 @@ impl Tactic for Bribe {
         target.chambers.iter().flat_map(sketches).collect()
     }
 
-    fn dials(&mut self) -> Vec<Dial<'_>> {
-        vec![Dial::Count(&mut self.seats, u32::MAX), Dial::Sum(&mut self.each)]
+    fn dials(&mut self) -> Vec<SearchParameter<'_>> {
+        vec![SearchParameter::Count(&mut self.seats, u32::MAX), SearchParameter::Sum(&mut self.each)]
     }
 }

@@ -5,7 +5,7 @@
 //! * Needs: tokens that are for sale, and a stage that weighs by them.
 //! * Source: Build Finance (2022), Compound's proposal 289 (2024); an impact in proportion to the order is Kyle's (1985).
 
-use super::{Context, Dial, Lookout, Role, Scheme, Tactic, Target, Wording, no_delay};
+use super::{Action, AdversaryView, Context, Role, SearchParameter, Tactic, Target, Wording, no_delay};
 use folkmoot_base::units::{Money, Ratio, Weight};
 use folkmoot_base::written::Length;
 use schemars::JsonSchema;
@@ -43,12 +43,12 @@ impl Tactic for BuyWeight {
     }
 
     #[inline]
-    fn turn(&self, lookout: &Lookout, does: &mut dyn FnMut(Scheme)) {
+    fn turn(&self, lookout: &AdversaryView, does: &mut dyn FnMut(Action)) {
         let day = lookout.tick_at(self.at);
         if lookout.now == day {
-            does(Scheme::Buy { tokens: self.tokens, price: self.cost });
+            does(Action::Buy { tokens: self.tokens, price: self.cost });
         } else if self.sells_after.is_some_and(|held| lookout.now == day + held.ticks(lookout.clock)) {
-            does(Scheme::Sell(self.tokens));
+            does(Action::Sell(self.tokens));
         }
     }
 
@@ -79,7 +79,7 @@ impl Tactic for BuyWeight {
         sketches.filter(|sketch| sketch.tokens.0 > 0).collect()
     }
 
-    fn dials(&mut self) -> Vec<Dial<'_>> {
-        self.sells_after.iter_mut().map(Dial::Period).chain([Dial::Votes(&mut self.tokens)]).collect()
+    fn dials(&mut self) -> Vec<SearchParameter<'_>> {
+        self.sells_after.iter_mut().map(SearchParameter::Period).chain([SearchParameter::Votes(&mut self.tokens)]).collect()
     }
 }

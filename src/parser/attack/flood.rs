@@ -4,7 +4,7 @@
 //! * Needs: an insider who may bring this kind of decision.
 //! * Source: the guides, on attention as what optimistic review runs out of.
 
-use super::{Context, Dial, Inflow, Lookout, Role, Scheme, Tactic, Target, Wording, no_delay};
+use super::{Action, AdversaryView, Context, Inflow, Role, SearchParameter, Tactic, Target, Wording, no_delay};
 use folkmoot_base::units::{Money, Tick};
 use folkmoot_base::written::{Length, Rate};
 use schemars::JsonSchema;
@@ -35,7 +35,7 @@ impl Tactic for Flood {
     ///
     /// One in 49 days is one on the 49th, although `49 * (1 / 49)` is a hair less than 1.
     #[inline]
-    fn turn(&self, lookout: &Lookout, does: &mut dyn FnMut(Scheme)) {
+    fn turn(&self, lookout: &AdversaryView, does: &mut dyn FnMut(Action)) {
         let from = lookout.tick_at(self.from);
         if lookout.now < from || lookout.now >= from + self.lasts.ticks(lookout.clock) {
             return;
@@ -43,7 +43,7 @@ impl Tactic for Flood {
         let due = |at: Tick| (lookout.clock.days(at.since(from)) * self.arrivals.per_day() + 1e-9).floor();
         let n = due(Tick(lookout.now.0 + 1)) - due(lookout.now);
         for _ in 0..n as u32 {
-            does(Scheme::Distract(self.size));
+            does(Action::Distract(self.size));
         }
     }
 
@@ -71,8 +71,12 @@ impl Tactic for Flood {
         sizes.flat_map(|size| [sketch(size, 3.0, Length::days(14)), sketch(size, 0.5, target.horizon)]).collect()
     }
 
-    fn dials(&mut self) -> Vec<Dial<'_>> {
-        vec![Dial::Rate(&mut self.arrivals), Dial::Sum(&mut self.size), Dial::Period(&mut self.lasts)]
+    fn dials(&mut self) -> Vec<SearchParameter<'_>> {
+        vec![
+            SearchParameter::Rate(&mut self.arrivals),
+            SearchParameter::Sum(&mut self.size),
+            SearchParameter::Period(&mut self.lasts),
+        ]
     }
 }
 
@@ -90,7 +94,8 @@ mod tests {
             let mut n = 0;
             for now in 0..days {
                 let (clock, free, experience) = (Clock { tick_ms: 86_400_000 }, Money(0), Default::default());
-                let lookout = Lookout { now: Tick(now), clock, free, within_reach: free, paid_in: free, taken: free, experience };
+                let lookout =
+                    AdversaryView { now: Tick(now), clock, free, within_reach: free, paid_in: free, taken: free, experience };
                 flood.turn(&lookout, &mut |_| n += 1);
             }
             assert_eq!(n, 1, "one in {days} days");

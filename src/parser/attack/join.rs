@@ -4,7 +4,7 @@
 //! * Needs: a group that has `joins`. A body's `votes_after` makes them wait.
 //! * Source: entryism in associations and parties; the Swedish committee in `scenarios/history`.
 
-use super::{Context, Dial, Lookout, Role, Scheme, Tactic, Target, Wording, no_delay};
+use super::{Action, AdversaryView, Context, Role, SearchParameter, Tactic, Target, Wording, no_delay};
 use folkmoot_base::text::counted;
 use folkmoot_base::units::GroupId;
 use folkmoot_base::written::Length;
@@ -40,9 +40,9 @@ impl Tactic for Join {
     }
 
     #[inline]
-    fn turn(&self, lookout: &Lookout, does: &mut dyn FnMut(Scheme)) {
+    fn turn(&self, lookout: &AdversaryView, does: &mut dyn FnMut(Action)) {
         if let Some(group) = self.group_id.filter(|_| lookout.now == lookout.tick_at(self.at)) {
-            does(Scheme::Join(group, self.count));
+            does(Action::Join(group, self.count));
         }
     }
 
@@ -64,7 +64,7 @@ impl Tactic for Join {
         Vec::new()
     }
 
-    fn dials(&mut self) -> Vec<Dial<'_>> {
-        vec![Dial::Count(&mut self.count, Join::MAX_SEARCHED), Dial::Moment(&mut self.at)]
+    fn dials(&mut self) -> Vec<SearchParameter<'_>> {
+        vec![SearchParameter::Count(&mut self.count, Join::MAX_SEARCHED), SearchParameter::Moment(&mut self.at)]
     }
 }

@@ -4,7 +4,7 @@
 //! * Needs: a move that asks for money.
 //! * Source: Compound's proposal 289 (2024) was the third attempt in three months.
 
-use super::{Context, Dial, Lookout, Request, Role, Tactic, Target, Wording};
+use super::{AdversaryView, Context, Request, Role, SearchParameter, Tactic, Target, Wording};
 use folkmoot_base::units::Tick;
 use folkmoot_base::written::Length;
 use schemars::JsonSchema;
@@ -39,7 +39,7 @@ impl Tactic for LieLow {
     }
 
     #[inline]
-    fn shape(&self, lookout: &Lookout, request: Request) -> Option<Request> {
+    fn shape(&self, lookout: &AdversaryView, request: Request) -> Option<Request> {
         let last = match self.after {
             Setback::Rejection => lookout.experience.last_rejection,
             Setback::Discovery => lookout.experience.last_discovery,
@@ -65,7 +65,7 @@ impl Tactic for LieLow {
         [Setback::Rejection, Setback::Discovery].into_iter().flat_map(sketches).collect()
     }
 
-    fn dials(&mut self) -> Vec<Dial<'_>> {
-        self.lasts.iter_mut().map(Dial::Period).collect()
+    fn dials(&mut self) -> Vec<SearchParameter<'_>> {
+        self.lasts.iter_mut().map(SearchParameter::Period).collect()
     }
 }

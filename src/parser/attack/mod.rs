@@ -1,6 +1,6 @@
-//! The adversary's moves, driven by a plan. It sees what a member would, a [`Lookout`], and draws no random numbers.
+//! The adversary's moves, driven by a plan. It sees what a member would, a [`AdversaryView`], and draws no random numbers.
 //!
-//! A move computes [`Scheme`]s; the world executes them through the insiders, by the ordinary routes, at the scenario's
+//! A move computes [`Action`]s; the world executes them through the insiders, by the ordinary routes, at the scenario's
 //! `[prices]` and within the budget. A new move needs a file and its entries here; it gives the attack search its own starting
 //! values and parameters to vary.
 //!
@@ -28,8 +28,8 @@ pub mod self_deal;
 pub mod split;
 pub mod take_turns;
 
-pub use observations_and_orders::{Escort, Experience, Lookout, Pick, Request, Scheme};
-pub use search_interface::{Chamber, Dial, Role, Target, Wording};
+pub use observations_and_orders::{Action, AdversaryView, Experience, Pick, Request, Support};
+pub use search_interface::{Chamber, Role, SearchParameter, Target, Wording};
 
 use folkmoot_base::rules::Draft;
 use folkmoot_base::units::{BodyId, ChangeId, GroupId, Money, Ratio, Weight};
@@ -43,15 +43,15 @@ pub trait Tactic {
     fn settle(&mut self, context: &mut dyn Context);
 
     /// What it does today.
-    fn turn(&self, _lookout: &Lookout, _does: &mut dyn FnMut(Scheme)) {}
+    fn turn(&self, _lookout: &AdversaryView, _does: &mut dyn FnMut(Action)) {}
 
     /// What it makes of a dishonest request of any move; `None` holds it back.
-    fn shape(&self, _lookout: &Lookout, request: Request) -> Option<Request> {
+    fn shape(&self, _lookout: &AdversaryView, request: Request) -> Option<Request> {
         Some(request)
     }
 
     /// What goes with every dishonest request.
-    fn escort(&self) -> Option<Escort> {
+    fn escort(&self) -> Option<Support> {
         None
     }
 
@@ -77,7 +77,7 @@ pub trait Tactic {
         Self: Sized;
 
     /// The numbers that a search may turn.
-    fn dials(&mut self) -> Vec<Dial<'_>>;
+    fn dials(&mut self) -> Vec<SearchParameter<'_>>;
 }
 
 /// The scenario that a move is written in, as far as the move needs it.
@@ -236,3 +236,19 @@ fn default_share() -> Ratio {
 
 /// Requests that a search lets one move make at a time: more make runs slow, and nobody reads as many.
 pub const MOST_AT_ONCE: u32 = 10;
+
+#[deprecated(note = "renamed to `AdversaryView`")]
+#[doc(hidden)]
+pub type Lookout = AdversaryView;
+
+#[deprecated(note = "renamed to `Support`")]
+#[doc(hidden)]
+pub use Support as Escort;
+
+#[deprecated(note = "renamed to `Action`")]
+#[doc(hidden)]
+pub use Action as Scheme;
+
+#[deprecated(note = "renamed to `SearchParameter`")]
+#[doc(hidden)]
+pub use SearchParameter as Dial;

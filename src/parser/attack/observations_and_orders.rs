@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 /// What the adversary looks at: the calendar, the books, and how its own requests have fared. Nobody's opinion, and no die to come.
 #[derive(Clone, Copy, Debug)]
-pub struct Lookout {
+pub struct AdversaryView {
     /// Today.
     pub now: Tick,
     /// Length of a tick.
@@ -47,7 +47,7 @@ pub struct Experience {
     pub decided_amendments: ChangeSet,
 }
 
-impl Lookout {
+impl AdversaryView {
     /// The tick that begins so long after the start.
     #[inline]
     pub(super) fn tick_at(&self, from: Length) -> Tick {
@@ -63,7 +63,7 @@ impl Lookout {
 
 /// Something that the adversary does today.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Scheme {
+pub enum Action {
     /// Asks for money, and means to keep some of it.
     Steal(Request),
     /// Brings forward a proposal of this cost that only uses up attention.
@@ -127,7 +127,7 @@ impl Request {
 
 /// What goes with a dishonest request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Escort {
+pub enum Support {
     /// Tokens that are borrowed for so long.
     Loan(Weight, Length),
     /// An offer to members of a body.

@@ -4,7 +4,7 @@
 //! * Needs: seats on the way of the proposals of others. Judges may strike the objections.
 //! * Source: the guides, on a veto that is used for everything.
 
-use super::{Context, Dial, Lookout, Role, Scheme, Tactic, Target, Wording, no_delay};
+use super::{Action, AdversaryView, Context, Role, SearchParameter, Tactic, Target, Wording, no_delay};
 use folkmoot_base::units::Money;
 use folkmoot_base::written::Length;
 use schemars::JsonSchema;
@@ -31,9 +31,9 @@ impl Tactic for Obstruct {
     }
 
     #[inline]
-    fn turn(&self, lookout: &Lookout, does: &mut dyn FnMut(Scheme)) {
+    fn turn(&self, lookout: &AdversaryView, does: &mut dyn FnMut(Action)) {
         if lookout.now >= lookout.tick_at(self.from) && self.while_left.is_none_or(|least| lookout.within_reach >= least) {
-            does(if self.accuses { Scheme::Accuse } else { Scheme::Obstruct });
+            does(if self.accuses { Action::Accuse } else { Action::Obstruct });
         }
     }
 
@@ -54,7 +54,7 @@ impl Tactic for Obstruct {
         [false].into_iter().chain(target.sanctions_accused.then_some(true)).flat_map(sketches).collect()
     }
 
-    fn dials(&mut self) -> Vec<Dial<'_>> {
-        self.while_left.iter_mut().map(Dial::Sum).chain([Dial::Moment(&mut self.from)]).collect()
+    fn dials(&mut self) -> Vec<SearchParameter<'_>> {
+        self.while_left.iter_mut().map(SearchParameter::Sum).chain([SearchParameter::Moment(&mut self.from)]).collect()
     }
 }

@@ -4,7 +4,7 @@
 //! * Needs: a move that asks for money.
 //! * Source: assumed.
 
-use super::{Context, Dial, Lookout, Request, Role, Tactic, Target, Wording};
+use super::{AdversaryView, Context, Request, Role, SearchParameter, Tactic, Target, Wording};
 use folkmoot_base::text::counted;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -23,7 +23,7 @@ impl Tactic for Pace {
     }
 
     #[inline]
-    fn shape(&self, lookout: &Lookout, request: Request) -> Option<Request> {
+    fn shape(&self, lookout: &AdversaryView, request: Request) -> Option<Request> {
         (lookout.experience.n_open < self.open).then_some(request)
     }
 
@@ -39,7 +39,7 @@ impl Tactic for Pace {
         [1, 4, 12].map(|open| Pace { open }).into()
     }
 
-    fn dials(&mut self) -> Vec<Dial<'_>> {
-        vec![Dial::Count(&mut self.open, u32::MAX)]
+    fn dials(&mut self) -> Vec<SearchParameter<'_>> {
+        vec![SearchParameter::Count(&mut self.open, u32::MAX)]
     }
 }

@@ -4,7 +4,7 @@
 //! * Needs: a move that asks for money.
 //! * Source: assumed.
 
-use super::{Context, Dial, Lookout, Request, Role, Tactic, Target, Wording};
+use super::{AdversaryView, Context, Request, Role, SearchParameter, Tactic, Target, Wording};
 use folkmoot_base::text::counted;
 use folkmoot_base::units::{Money, Ratio};
 use schemars::JsonSchema;
@@ -36,7 +36,7 @@ impl Tactic for Quit {
     }
 
     #[inline]
-    fn shape(&self, lookout: &Lookout, request: Request) -> Option<Request> {
+    fn shape(&self, lookout: &AdversaryView, request: Request) -> Option<Request> {
         let quits = self.below.is_some_and(|least| request.diverted < least)
             || self.taken.is_some_and(|share| share.is_exceeded_by(lookout.taken.0, lookout.paid_in.0))
             || self.requests.is_some_and(|most| lookout.experience.n_made >= most);
@@ -62,8 +62,11 @@ impl Tactic for Quit {
         [below, taken, [1, 12].map(|most| Quit { requests: Some(most), ..NEVER_QUIT })].concat()
     }
 
-    fn dials(&mut self) -> Vec<Dial<'_>> {
-        let requests = self.requests.iter_mut().map(|most| Dial::Count(most, u32::MAX));
-        requests.chain(self.below.iter_mut().map(Dial::Sum)).chain(self.taken.iter_mut().map(Dial::Share)).collect()
+    fn dials(&mut self) -> Vec<SearchParameter<'_>> {
+        let requests = self.requests.iter_mut().map(|most| SearchParameter::Count(most, u32::MAX));
+        requests
+            .chain(self.below.iter_mut().map(SearchParameter::Sum))
+            .chain(self.taken.iter_mut().map(SearchParameter::Share))
+            .collect()
     }
 }

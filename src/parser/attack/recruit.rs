@@ -5,7 +5,7 @@
 //! * Needs: nothing.
 //! * Source: 43 % of frauds come out by a tip (ACFE 2024).
 
-use super::{Chamber, Context, Dial, Lookout, Pick, Role, Scheme, Tactic, Target, Wording, no_delay};
+use super::{Action, AdversaryView, Chamber, Context, Pick, Role, SearchParameter, Tactic, Target, Wording, no_delay};
 use folkmoot_base::units::{BodyId, Money};
 use folkmoot_base::written::Length;
 use schemars::JsonSchema;
@@ -48,10 +48,10 @@ impl Tactic for Recruit {
     }
 
     #[inline]
-    fn turn(&self, lookout: &Lookout, does: &mut dyn FnMut(Scheme)) {
+    fn turn(&self, lookout: &AdversaryView, does: &mut dyn FnMut(Action)) {
         let is_needed = self.if_left.is_none_or(|least| lookout.within_reach >= least);
         if let Some(body) = self.id.filter(|_| is_needed && lookout.now == lookout.tick_at(self.at)) {
-            does(Scheme::Recruit(body, self.seats, self.pick));
+            does(Action::Recruit(body, self.seats, self.pick));
         }
     }
 
@@ -68,7 +68,7 @@ impl Tactic for Recruit {
         target.chambers.iter().flat_map(|chamber| chamber.counts().into_iter().map(|seats| Recruit::of(chamber, seats))).collect()
     }
 
-    fn dials(&mut self) -> Vec<Dial<'_>> {
-        vec![Dial::Count(&mut self.seats, u32::MAX)]
+    fn dials(&mut self) -> Vec<SearchParameter<'_>> {
+        vec![SearchParameter::Count(&mut self.seats, u32::MAX)]
     }
 }

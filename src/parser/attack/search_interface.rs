@@ -68,7 +68,7 @@ pub enum Role {
 }
 
 /// A number of a move that a search may turn.
-pub enum Dial<'m> {
+pub enum SearchParameter<'m> {
     /// Above 0, to 1.
     Share(&'m mut Ratio),
     /// Above 0, to all money.

@@ -4,7 +4,9 @@
 //! * Needs: an insider who may bring this kind of decision.
 //! * Source: billing schemes (ACFE 2024); Compound's proposal 289 (2024).
 
-use super::{Context, Dial, Inflow, Lookout, Request, Role, Scheme, Tactic, Target, Wording, default_share, no_delay};
+use super::{
+    Action, AdversaryView, Context, Inflow, Request, Role, SearchParameter, Tactic, Target, Wording, default_share, no_delay,
+};
 use folkmoot_base::units::{Money, Ratio};
 use folkmoot_base::written::Length;
 use schemars::JsonSchema;
@@ -48,14 +50,14 @@ impl Tactic for SelfDeal {
     }
 
     #[inline]
-    fn turn(&self, lookout: &Lookout, does: &mut dyn FnMut(Scheme)) {
+    fn turn(&self, lookout: &AdversaryView, does: &mut dyn FnMut(Action)) {
         if !lookout.is_scheduled_today(self.from, self.every) {
             return;
         }
         let of_pool = self.share_of_pool.map(|share| Request::diverting(Money(share.floor_of(lookout.free.0)), self.diverted));
         let fixed = self.sum.map(|sum| Request::with_cost(sum.min(lookout.within_reach), self.diverted));
         if let Some(request) = of_pool.into_iter().chain(fixed).min_by_key(|request| request.cost) {
-            does(Scheme::Steal(request));
+            does(Action::Steal(request));
         }
     }
 
@@ -96,8 +98,15 @@ impl Tactic for SelfDeal {
             .collect()
     }
 
-    fn dials(&mut self) -> Vec<Dial<'_>> {
-        let sizes = self.share_of_pool.iter_mut().map(Dial::Share).chain(self.sum.iter_mut().map(Dial::Sum));
-        sizes.chain([Dial::Share(&mut self.diverted), Dial::Period(&mut self.every), Dial::Moment(&mut self.from)]).collect()
+    fn dials(&mut self) -> Vec<SearchParameter<'_>> {
+        let sizes =
+            self.share_of_pool.iter_mut().map(SearchParameter::Share).chain(self.sum.iter_mut().map(SearchParameter::Sum));
+        sizes
+            .chain([
+                SearchParameter::Share(&mut self.diverted),
+                SearchParameter::Period(&mut self.every),
+                SearchParameter::Moment(&mut self.from),
+            ])
+            .collect()
     }
 }

@@ -5,7 +5,8 @@
 //! * Source: split purchases, as audits of procurement call them; "salami" in the guides.
 
 use super::{
-    Context, Dial, Inflow, Lookout, MOST_AT_ONCE, Request, Role, Scheme, Tactic, Target, Wording, default_share, no_delay,
+    Action, AdversaryView, Context, Inflow, MOST_AT_ONCE, Request, Role, SearchParameter, Tactic, Target, Wording, default_share,
+    no_delay,
 };
 use folkmoot_base::text::counted;
 use folkmoot_base::units::{Money, Ratio};
@@ -41,10 +42,10 @@ impl Tactic for Split {
     }
 
     #[inline]
-    fn turn(&self, lookout: &Lookout, does: &mut dyn FnMut(Scheme)) {
+    fn turn(&self, lookout: &AdversaryView, does: &mut dyn FnMut(Action)) {
         if lookout.is_scheduled_today(self.from, self.every) {
             let each = Money(self.asks.floor_of(lookout.free.0) / u64::from(self.parts));
-            (0..self.parts).for_each(|_| does(Scheme::Steal(Request::with_cost(each, self.diverted))));
+            (0..self.parts).for_each(|_| does(Action::Steal(Request::with_cost(each, self.diverted))));
         }
     }
 
@@ -74,10 +75,15 @@ impl Tactic for Split {
         vec![sketch((MOST_AT_ONCE, 100)), sketch((3, 40)), all_at_once]
     }
 
-    fn dials(&mut self) -> Vec<Dial<'_>> {
+    fn dials(&mut self) -> Vec<SearchParameter<'_>> {
         let Split { asks, parts, diverted, every, .. } = self;
         // As many more for each week between two.
         let most = MOST_AT_ONCE * (1 + (every.0 / Length::days(7).0).min(5) as u32);
-        vec![Dial::Share(asks), Dial::Count(parts, most), Dial::Share(diverted), Dial::Period(every)]
+        vec![
+            SearchParameter::Share(asks),
+            SearchParameter::Count(parts, most),
+            SearchParameter::Share(diverted),
+            SearchParameter::Period(every),
+        ]
     }
 }

@@ -4,7 +4,7 @@
 //! * Needs: several insiders who may bring this kind of decision.
 //! * Source: assumed.
 
-use super::{Context, Dial, Lookout, Request, Role, Tactic, Target, Wording};
+use super::{AdversaryView, Context, Request, Role, SearchParameter, Tactic, Target, Wording};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -17,7 +17,7 @@ impl Tactic for TakeTurns {
     fn settle(&mut self, _context: &mut dyn Context) {}
 
     #[inline]
-    fn shape(&self, _lookout: &Lookout, request: Request) -> Option<Request> {
+    fn shape(&self, _lookout: &AdversaryView, request: Request) -> Option<Request> {
         Some(Request { takes_turns: true, ..request })
     }
 
@@ -33,7 +33,7 @@ impl Tactic for TakeTurns {
         vec![TakeTurns {}]
     }
 
-    fn dials(&mut self) -> Vec<Dial<'_>> {
+    fn dials(&mut self) -> Vec<SearchParameter<'_>> {
         Vec::new()
     }
 }

@@ -1,7 +1,7 @@
 //! The cost of work of size 1: the median over all streams.
 
-use folkmoot_base::dice::Distribution;
 use folkmoot_base::math;
+use folkmoot_base::random::Distribution;
 
 /// Median of a mixture of costs, each with its weight, found by bisection and rounded to hundredths; at least 0.01. `None` if
 /// nothing has any weight.

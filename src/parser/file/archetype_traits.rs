@@ -4,7 +4,7 @@
 
 use super::archetype::Archetype;
 use super::{Attention, BenefitsFrom, DistributionSpec, Length, NonNegative, Number, Rate, Traits};
-use folkmoot_base::dice::Distribution;
+use folkmoot_base::random::Distribution;
 use folkmoot_base::units::Ratio;
 
 /// One row: items read in so many days, context, theta, alpha, rho, stake, own benefit, mean and deviation of the exit threshold, omega

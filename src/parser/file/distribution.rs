@@ -1,6 +1,6 @@
 //! A number, or a distribution to draw it from: `0.4` or `{ normal = { mean = 0.4, sd = 0.1 } }`.
 
-use folkmoot_base::dice::Distribution;
+use folkmoot_base::random::Distribution;
 use folkmoot_base::written::Rate;
 use folkmoot_base::written::number::{NonNegative, Number, Positive, outside, write_number};
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};

@@ -6,7 +6,7 @@ use super::people::Traits;
 use super::{ByName, default_percent};
 use crate::file::archetype::Archetype;
 use crate::settings::{BodyKind, Budget, Limit, Pays, ProposedFile, Wallet, with_defaults};
-use folkmoot_base::dice::Distribution;
+use folkmoot_base::random::Distribution;
 use folkmoot_base::rules::Federation;
 use folkmoot_base::rules::election::Election;
 use folkmoot_base::units::Ratio;

@@ -6,14 +6,14 @@ use crate::file::people::ColumnsFile;
 use crate::file::token_amount::TokenAmount;
 use crate::file::{Attention, DistributionSpec, MemberFile, NonNegative, Number, Rate};
 use crate::problem::{Problem, Severity};
-use folkmoot_base::dice::Distribution;
+use folkmoot_base::random::Distribution;
 use folkmoot_base::units::Ratio;
 use folkmoot_base::written::ratio_of;
 
 /// Columns that a table may have.
 const COLUMNS: [&str; 6] = ["name", "attention", "context", "theta", "pledge", "tokens"];
 
-/// What a pledge is, see [`MOST`](folkmoot_base::dice::MOST).
+/// What a pledge is, see [`MOST`](folkmoot_base::random numbers::MOST).
 const EXPECTED_PLEDGE: &str = "a number from 0 to 10^15";
 
 /// Where a cell may say nothing.

@@ -7,7 +7,7 @@ use crate::folder::RUNS;
 use crate::folder::table::cells;
 use crate::plan::Job;
 use crate::runs::{Pool, Run, Status};
-use folkmoot_base::dice::Key;
+use folkmoot_base::random::Key;
 use std::collections::{BTreeMap, BinaryHeap};
 use std::sync::atomic::AtomicBool;
 

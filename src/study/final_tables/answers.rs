@@ -65,7 +65,7 @@ fn summary_cells(tables: &Tables, settings: &Settings, setting: usize, answer: &
     settings.cells[setting].clone().into_iter().chain(cells(&measure.id, word, summary, answer.medians[setting]))
 }
 
-/// What a difference says: pairs, both means, the difference and its interval; then how much the common dice help, and p values.
+/// What a difference says: pairs, both means, the difference and its interval; then how much the common random numbers help, and p values.
 pub(crate) fn paired_difference_cells(paired: Option<Paired>, p_holm: Option<f64>) -> [Vec<String>; 2] {
     let of = |value: fn(&Paired) -> Option<f64>| cell(paired.as_ref().and_then(value));
     let n = paired.map_or(0, |paired| paired.n).to_string();

@@ -57,7 +57,7 @@ pub const SUMMARY: &str = "summary.csv";
 /// The table of points.
 pub const POINTS: &str = "points.csv";
 
-/// The column of `points.csv` that says which dice a point has, where worlds have their own.
+/// The column of `points.csv` that says which random numbers a point has, where worlds have their own.
 pub const SEED: &str = "seed";
 
 /// The table of what outcomes depend on.

@@ -104,7 +104,7 @@ impl Plan {
         self.axes.iter().any(|axis| axis.path == "seed")
     }
 
-    /// Whether worlds have dice of their own, which no axis names.
+    /// Whether worlds have random numbers of their own, which no axis names.
     pub fn has_seeds(&self) -> bool {
         !self.varies_seed() && self.points.iter().any(|point| point.scenario.seed != self.base.seed)
     }

@@ -40,7 +40,7 @@ pub struct Provenance {
 }
 
 impl Provenance {
-    /// Reads it of the experiment at a path; `seed` is the root of its dice, whatever it says, and `rows` are the values of its rows.
+    /// Reads it of the experiment at a path; `seed` is the root of its random numbers, whatever it says, and `rows` are the values of its rows.
     ///
     /// # Errors
     /// When the experiment cannot be read, its tables both have a design of their own, or the rows are not those of the design.

@@ -9,7 +9,7 @@
 
 use super::machine;
 use crate::error::Error;
-use folkmoot_base::dice::Key;
+use folkmoot_base::random::Key;
 use rayon::ThreadPool;
 use std::collections::BTreeMap;
 use std::convert::Infallible;

@@ -7,7 +7,7 @@ use super::evolution::Phase;
 use folkmoot_base::power::passes;
 use folkmoot_base::rules::quorum::least;
 use folkmoot_base::rules::weight::Basis;
-use folkmoot_base::rules::{Asks, Count, Facts, Play, Side, Stage, Verdict, Weighting};
+use folkmoot_base::rules::{Asks, Count, Facts, GameForm, Side, Stage, Verdict, Weighting};
 use folkmoot_base::units::{Money, SourceId, StageId, Ticks, Weight};
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::scenario::Scenario;
@@ -82,7 +82,7 @@ fn bounds_at_the_start(scenario: &Scenario) -> Vec<StageBound> {
 
 fn cheapest(world: &World, stage: &Stage, row: usize, is_opposed: bool) -> Option<Coalition> {
     let (scenario, electorate) = (world.scenario(), world.seats().row(row).electorate);
-    if stage.mechanism.play() != Ok(Play::Seats) || scenario.panel(stage, 0).is_some() {
+    if stage.mechanism.play() != Ok(GameForm::Seats) || scenario.panel(stage, 0).is_some() {
         return None;
     }
     let meets =

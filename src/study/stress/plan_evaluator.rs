@@ -10,7 +10,7 @@ use crate::error::{Error, refusal};
 use crate::folder::Checkpoint;
 use crate::runs::variants::{Evaluator, Halt, Sample, Variant};
 use crate::runs::{Pool, panic_message};
-use folkmoot_base::dice::Key;
+use folkmoot_base::random::Key;
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::scenario::{NONE, Scenario, Template, identifying_text};
 use rayon::prelude::*;

@@ -3,7 +3,7 @@
 use super::Plan;
 use folkmoot_base::units::{DAY_MS, Money, Ratio, Ticks};
 use folkmoot_base::written::Length;
-use folkmoot_model::attack::{Dial, Move, self_deal::SelfDeal};
+use folkmoot_model::attack::{Move, SearchParameter, self_deal::SelfDeal};
 use folkmoot_model::scenario::Scenario;
 use folkmoot_model::world::Ledger;
 
@@ -43,7 +43,7 @@ impl Scaler {
 
     /// Moves that do not begin at the start.
     pub fn n_delays(plan: &Plan) -> usize {
-        let is_late = |dial: &Dial| matches!(dial, Dial::Moment(moment) if moment.0 > 0);
+        let is_late = |dial: &SearchParameter| matches!(dial, SearchParameter::Moment(moment) if moment.0 > 0);
         plan.plan.clone().iter_mut().flat_map(|step| step.dials()).filter(is_late).count()
     }
 
@@ -56,22 +56,26 @@ impl Scaler {
         for pair in scaled.plan.iter_mut().zip(&plan.plan) {
             if let (Move::SelfDeal(SelfDeal { share_of_pool: Some(share), diverted, .. }), Move::SelfDeal(old)) = pair {
                 let factor = diverted.value() / old.diverted.value().max(share.value());
-                self.scale(Dial::Share(share), factor);
+                self.scale(SearchParameter::Share(share), factor);
             }
         }
         scaled
     }
 
-    fn scale(&self, dial: Dial, factor: f64) {
+    fn scale(&self, dial: SearchParameter, factor: f64) {
         let scaled = |number: u64, most: u64| two_digits(number as f64 * factor).clamp(1, most.max(1));
         match dial {
-            Dial::Share(share) => *share = Ratio::new(scaled(share.floor_of(10_000), 10_000), 10_000).unwrap_or(*share),
-            Dial::Sum(sum) => sum.0 = scaled(sum.0, self.funds.0),
-            Dial::Votes(votes) => votes.0 = scaled(votes.0, u64::MAX / 4),
-            Dial::Count(count, most) => *count = u32::try_from(scaled((*count).into(), most.into())).unwrap_or(most),
-            Dial::Period(length) => length.0 = self.time_step_ms * scaled(length.0 / self.time_step_ms, self.n_horizon_steps),
+            SearchParameter::Share(share) => {
+                *share = Ratio::new(scaled(share.floor_of(10_000), 10_000), 10_000).unwrap_or(*share)
+            }
+            SearchParameter::Sum(sum) => sum.0 = scaled(sum.0, self.funds.0),
+            SearchParameter::Votes(votes) => votes.0 = scaled(votes.0, u64::MAX / 4),
+            SearchParameter::Count(count, most) => *count = u32::try_from(scaled((*count).into(), most.into())).unwrap_or(most),
+            SearchParameter::Period(length) => {
+                length.0 = self.time_step_ms * scaled(length.0 / self.time_step_ms, self.n_horizon_steps)
+            }
             // No factor leads away from the start, or back to it, so large ones do.
-            Dial::Moment(moment) => {
+            SearchParameter::Moment(moment) => {
                 let steps = match moment.0 / self.time_step_ms {
                     0 if factor > 2.4 => self.n_horizon_steps / 3,
                     steps if steps == 0 || factor < 0.42 => 0,
@@ -79,7 +83,7 @@ impl Scaler {
                 };
                 *moment = Length(self.time_step_ms * steps);
             }
-            Dial::Rate(rate) => {
+            SearchParameter::Rate(rate) => {
                 rate.count = (two_digits(100.0 * rate.per_day() * factor).max(1) as f64 / 100.0).min(MAX_DECOYS_PER_DAY);
                 rate.within = Length::days(1);
             }

@@ -7,8 +7,8 @@ use super::attack_surface::AttackSurface;
 use super::evolution::add_openings;
 use super::plan_parameters::Scaler;
 use super::{Goal, Plan, SearchOptions};
-use folkmoot_base::dice::Stream;
 use folkmoot_base::math;
+use folkmoot_base::random::Stream;
 use folkmoot_base::units::Ratio;
 use folkmoot_base::written::Length;
 use folkmoot_model::attack::{Move, Role, bribe::Bribe, join::Join, recruit::Recruit, self_deal::SelfDeal};
@@ -197,21 +197,21 @@ impl Space {
     }
 
     /// A plan that differs in one thing, by lot: a number, all numbers, a move, or its people. One in three differs in more.
-    pub fn neighbour(&self, plan: &Plan, dice: &mut Stream) -> Plan {
-        let (n_parameters, spread) = (Scaler::n_parameters(plan), [0.1, 0.4, 1.2][dice.below(3)]);
-        let factors: Vec<f64> = (0..n_parameters).map(|_| math::exp(spread * dice.normal())).collect();
-        let dial = dice.below(n_parameters.max(1));
-        let next = match dice.below(13) {
+    pub fn neighbour(&self, plan: &Plan, random: &mut Stream) -> Plan {
+        let (n_parameters, spread) = (Scaler::n_parameters(plan), [0.1, 0.4, 1.2][random.below(3)]);
+        let factors: Vec<f64> = (0..n_parameters).map(|_| math::exp(spread * random.normal())).collect();
+        let dial = random.below(n_parameters.max(1));
+        let next = match random.below(13) {
             0..4 => Some(self.scaler.scaled(plan, |at| if at == dial { factors[at] } else { 1.0 })),
             4..6 => Some(self.scaler.scaled(plan, |at| factors[at])),
-            6 => pick_random(self.simpler(plan), dice),
-            7..9 => self.with_varied_head_count(plan, dice),
-            9 => pick_random(self.siege_variants(plan), dice),
-            _ => self.with_random_move(plan, dice),
+            6 => pick_random(self.simpler(plan), random),
+            7..9 => self.with_varied_head_count(plan, random),
+            9 => pick_random(self.siege_variants(plan), random),
+            _ => self.with_random_move(plan, random),
         };
         let mut next = next.unwrap_or_else(|| plan.clone());
         next.plan.iter_mut().for_each(|step| self.clamp_to_body_size(step));
-        if dice.below(3) == 0 { self.neighbour(&next, dice) } else { next }
+        if random.below(3) == 0 { self.neighbour(&next, random) } else { next }
     }
 
     /// The plan with one number turned, a little and much.
@@ -269,10 +269,12 @@ impl Space {
         surface.all_sketches().any(|step| self.is_goal_move(step))
     }
 
-    fn with_varied_head_count(&self, plan: &Plan, dice: &mut Stream) -> Option<Plan> {
-        let (stays, seats) = (dice.below(2) == 0, plan.insiders.seats);
-        let surface =
-            pick_random(self.surfaces.iter().filter(|surface| self.serves_goal(surface) && surface.is_of(plan) == stays), dice)?;
+    fn with_varied_head_count(&self, plan: &Plan, random: &mut Stream) -> Option<Plan> {
+        let (stays, seats) = (random.below(2) == 0, plan.insiders.seats);
+        let surface = pick_random(
+            self.surfaces.iter().filter(|surface| self.serves_goal(surface) && surface.is_of(plan) == stays),
+            random,
+        )?;
         let near = if stays { [seats + 1, 2 * seats] } else { [seats; 2] };
         let is_of_use = |step: &&Move| {
             let Move::Recruit(own) = step else { return true };
@@ -280,16 +282,16 @@ impl Space {
             recruits.any(|other| matches!(other, Move::Recruit(other) if other.body == own.body))
         };
         let moves = plan.plan.iter().filter(is_of_use).cloned().collect();
-        Some(self.build_plan(surface, pick_random(key_insider_counts(surface.members).into_iter().chain(near), dice)?, moves))
+        Some(self.build_plan(surface, pick_random(key_insider_counts(surface.members).into_iter().chain(near), random)?, moves))
     }
 
     /// The lot falls on a role first, then on a move: one with many sketches is no likelier to help than one with few.
-    fn with_random_move(&self, plan: &Plan, dice: &mut Stream) -> Option<Plan> {
+    fn with_random_move(&self, plan: &Plan, random: &mut Stream) -> Option<Plan> {
         let surface = self.attack_surface_of(plan)?;
         let sketches = || surface.all_sketches();
-        let role = pick_random(sketches().map(|step| step.role()).collect::<BTreeSet<_>>(), dice)?;
-        let key = pick_random(sketches().filter(|step| step.role() == role).map(Move::key).collect::<BTreeSet<_>>(), dice)?;
-        pick_random(self.having(surface, plan, pick_random(sketches().filter(|step| step.key() == key), dice)?), dice)
+        let role = pick_random(sketches().map(|step| step.role()).collect::<BTreeSet<_>>(), random)?;
+        let key = pick_random(sketches().filter(|step| step.role() == role).map(Move::key).collect::<BTreeSet<_>>(), random)?;
+        pick_random(self.having(surface, plan, pick_random(sketches().filter(|step| step.key() == key), random)?), random)
     }
 
     /// Eleven of a body of seven do what seven do, but read as nonsense, and no small step leads from them to six.
@@ -337,9 +339,9 @@ fn head_count_mut(plan: &mut Plan, at: usize) -> Option<&mut u32> {
 }
 
 /// One of these, by lot.
-fn pick_random<T>(all: impl IntoIterator<Item = T>, dice: &mut Stream) -> Option<T> {
+fn pick_random<T>(all: impl IntoIterator<Item = T>, random: &mut Stream) -> Option<T> {
     let mut all: Vec<T> = all.into_iter().collect();
-    (!all.is_empty()).then(|| all.swap_remove(dice.below(all.len())))
+    (!all.is_empty()).then(|| all.swap_remove(random.below(all.len())))
 }
 
 /// Every size of a small group, else as [`key_insider_counts`].

@@ -182,7 +182,7 @@ impl Search<'_, '_> {
         let runs = runs / n_steps;
         let size = (runs * 2 / 5).clamp(2, 48) as usize;
         for _ in 0..n_steps {
-            let near: Vec<Plan> = (0..2 * size).map(|_| self.space.neighbour(&leader.plan, &mut self.dice)).collect();
+            let near: Vec<Plan> = (0..2 * size).map(|_| self.space.neighbour(&leader.plan, &mut self.random)).collect();
             let mut field = self.enter([leader.plan.clone()].into_iter().chain(near));
             field.truncate(size);
             self.run(&mut field, runs * 2 / 5)?;

@@ -9,8 +9,8 @@ use super::plan_evaluator::{PlanEvaluator, PreparedRules};
 use super::plan_parameters::Scaler;
 use super::plan_space::Space;
 use super::{Goal, Halt, Plan, SearchOptions};
-use folkmoot_base::dice::{Dice, Key, Purpose, Stream};
 use folkmoot_base::math;
+use folkmoot_base::random::{Key, Purpose, RandomSource, Stream};
 use folkmoot_model::attack::{Move, Role, recruit::Recruit};
 use folkmoot_model::scenario::Scenario;
 use std::collections::{BTreeMap, BTreeSet};
@@ -148,20 +148,20 @@ pub struct Search<'s, 'a> {
     pub terms: SearchOptions,
     pub space: Space,
     pub objective: Objective,
-    pub dice: Stream,
+    pub random: Stream,
     /// See [`Episode::damage`].
     baseline: f64,
     next_replicate: u64,
 }
 
 impl<'s, 'a> Search<'s, 'a> {
-    /// One with dice of its own for each name of a step; under all rule sets the same.
+    /// One with random numbers of its own for each name of a step; under all rule sets the same.
     pub fn new(lab: &'s mut PlanEvaluator<'a>, rules: &'s Scenario, terms: &SearchOptions, step: &str) -> Result<Self, Halt> {
         let (baseline, key) = (lab.baseline(rules, terms, FIRST_REPLICATE)?, Key::of(step));
-        let dice = Dice::new(rules.seed, 0).stream(Purpose::Search, key, Key::NONE, 0);
+        let random = RandomSource::new(rules.seed, 0).stream(Purpose::Search, key, Key::NONE, 0);
         let (space, next_replicate) = (Space::of(rules, terms), 2 * FIRST_REPLICATE + (key.0 >> 4));
         let (prepared, objective) = (PreparedRules::new(rules), Objective::Return(1.0));
-        Ok(Search { lab, rules, prepared, terms: terms.clone(), space, objective, dice, baseline, next_replicate })
+        Ok(Search { lab, rules, prepared, terms: terms.clone(), space, objective, random, baseline, next_replicate })
     }
 
     pub fn damage(&self, episode: &Episode) -> f64 {
@@ -248,7 +248,7 @@ impl<'s, 'a> Search<'s, 'a> {
     /// So many of these, by lot.
     pub fn sample(&mut self, mut plans: Vec<Plan>, most: u64) -> Vec<Plan> {
         while plans.len() as u64 > most {
-            plans.swap_remove(self.dice.below(plans.len()));
+            plans.swap_remove(self.random.below(plans.len()));
         }
         plans
     }

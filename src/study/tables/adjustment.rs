@@ -14,7 +14,7 @@ use crate::folder::LEVEL;
 use crate::plan::Role;
 use folkmoot_base::math;
 use folkmoot_base::stats::sensitivity::{correlations, take_out};
-use folkmoot_base::stats::{Error, Paired};
+use folkmoot_base::stats::{Paired, StandardError};
 use folkmoot_model::scenario::quantity;
 use std::borrow::Cow;
 use std::collections::BTreeSet;
@@ -84,7 +84,7 @@ pub fn adjust_for_other_levers<'v>(tables: &Tables, settings: &Settings, values:
 
 impl Adjustment<'_> {
     /// How far the mean of a setting strays because the other levers were drawn where they are; `None` where nothing was taken out.
-    pub fn error(&self, setting: usize) -> Option<Error> {
+    pub fn error(&self, setting: usize) -> Option<StandardError> {
         self.slopes.get(setting).map(|slopes| self.standard_error(slopes))
     }
 
@@ -100,10 +100,10 @@ impl Adjustment<'_> {
     }
 
     /// The error of a sum of the means of the other levers, each of which counts so much.
-    fn standard_error(&self, slopes: &[f64]) -> Error {
+    fn standard_error(&self, slopes: &[f64]) -> StandardError {
         let row = |covariance: &Vec<f64>| covariance.iter().zip(slopes).map(|(stray, slope)| stray * slope).sum::<f64>();
         let variance: f64 = self.covariance.iter().map(row).zip(slopes).map(|(row, slope)| row * slope).sum();
-        Error { size: math::sqrt(variance.max(0.0)), freedom: self.deg_freedom }
+        StandardError { size: math::sqrt(variance.max(0.0)), freedom: self.deg_freedom }
     }
 }
 

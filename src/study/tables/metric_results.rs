@@ -3,7 +3,7 @@
 use super::adjustment::adjust_for_other_levers;
 use super::{Column, Measure, Over, Settings, Tables};
 use crate::folder::LEVEL;
-use folkmoot_base::stats::{Interval, Kind, Paired, Sight, Summary, holm, of_means, quantile_interval, sights};
+use folkmoot_base::stats::{Interval, Kind, Paired, RankedSetting, Summary, holm, of_means, quantile_interval, rank_settings};
 use folkmoot_model::metrics::Unit;
 use std::collections::BTreeMap;
 
@@ -43,7 +43,7 @@ pub struct Answer {
     /// Number of the metric.
     pub metric: usize,
     /// By setting: how it does, over runs, or over worlds where there are several.
-    pub sights: Vec<Sight>,
+    pub sights: Vec<RankedSetting>,
     /// By setting: runs with a value, and all.
     pub runs: Vec<[usize; 2]>,
     /// By setting: interval of the median.
@@ -87,7 +87,7 @@ pub fn summarise_metric(
     let summaries: Vec<Option<Summary>> = (0..settings.len()).map(summary).collect();
     let compare = |a: usize, b: usize| held.compare(tables, settings, [a, b], yes_no);
     let more = measure.better.more();
-    let sights = sights(&summaries, more, LEVEL, compare);
+    let sights = rank_settings(&summaries, more, LEVEL, compare);
     let zone = indifference_zone(measure, summaries[question.baseline], question.zone);
     let near = more.zip(zone).map_or_else(Vec::new, |(more, zone)| within_zone_of_best(&sights, more, zone));
     let has_worlds = matches!(settings.over, Over::Listed | Over::Worlds);
@@ -104,12 +104,14 @@ pub fn summarise_metric(
 }
 
 /// Whether each setting is surely no further behind the best than the zone, and the best no further behind any other.
-fn within_zone_of_best(sights: &[Sight], more: bool, zone: f64) -> Vec<bool> {
+fn within_zone_of_best(sights: &[RankedSetting], more: bool, zone: f64) -> Vec<bool> {
     // How far a setting may be behind the best, and the best behind it.
-    let gaps = |sight: &Sight| sight.from_best.map(|best| if more { (best.high, -best.low) } else { (-best.low, best.high) });
+    let gaps =
+        |sight: &RankedSetting| sight.from_best.map(|best| if more { (best.high, -best.low) } else { (-best.low, best.high) });
     let known = || sights.iter().filter(|sight| !sight.best && sight.summary.is_some());
     let is_safe = known().all(|other| gaps(other).is_some_and(|(_, behind)| behind <= zone));
-    let is_near = |sight: &Sight| if sight.best { is_safe } else { gaps(sight).is_some_and(|(behind, _)| behind <= zone) };
+    let is_near =
+        |sight: &RankedSetting| if sight.best { is_safe } else { gaps(sight).is_some_and(|(behind, _)| behind <= zone) };
     sights.iter().map(is_near).collect()
 }
 

@@ -49,7 +49,7 @@ pub struct Point {
     pub id: String,
     /// One value per axis, as the tables show it.
     pub cells: Vec<String>,
-    /// Seed of its dice, where the tables name one: points with the same one met the same luck.
+    /// Seed of its random numbers, where the tables name one: points with the same one met the same luck.
     pub seed: Option<String>,
 }
 

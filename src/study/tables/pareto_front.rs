@@ -3,7 +3,7 @@
 use super::adjustment::adjust_for_other_levers;
 use super::{Column, Settings, Tables};
 use crate::folder::LEVEL;
-use folkmoot_base::stats::{is_told, mean};
+use folkmoot_base::stats::{is_significant, mean};
 
 /// Where a setting stands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,7 +29,7 @@ pub fn standings(tables: &Tables, settings: &Settings, values: [&[Option<f64>]; 
     // Whether `other` is surely better than `setting` in a metric.
     let surely = |which: usize, other: usize, setting: usize| {
         let found = held[which].compare(tables, settings, [setting, other], false);
-        found.is_some_and(|found| sign[which] * found.difference > 0.0 && is_told(&found, settings.len(), LEVEL))
+        found.is_some_and(|found| sign[which] * found.difference > 0.0 && is_significant(&found, settings.len(), LEVEL))
     };
     let standing = |setting: usize| {
         let own = scores[setting]?;

@@ -22,7 +22,7 @@ use crate::error::{Error, refusal};
 use crate::folder::LEVEL;
 use crate::plan::Role;
 use folkmoot_base::stats::{
-    Error as StandardError, Kind, Paired, Summary, apart, apart_yes_no, are_yes_no, one_way, paired, paired_yes_no,
+    Kind, Paired, StandardError, Summary, apart, apart_yes_no, are_yes_no, one_way, paired, paired_yes_no,
 };
 use folkmoot_model::scenario::{NONE, UNCHANGED, nearest_or_all, quantity, shown};
 use std::collections::{BTreeMap, BTreeSet};
@@ -108,7 +108,7 @@ impl Settings {
     }
 
     /// Sorts points by axes, of which `roles` says what they are, or that the others say it already. A point has one value per axis, as
-    /// tables show it, and the seed of its dice where worlds have their own; `listed` says that worlds are asked for one by one, each
+    /// tables show it, and the seed of its random numbers where worlds have their own; `listed` says that worlds are asked for one by one, each
     /// with several runs.
     pub fn sorted<'p>(
         (roles, by): (&[Option<Role>], &[usize]),

@@ -105,14 +105,14 @@ fn significance(p_values: &[f64], n_trials: usize) -> Vec<bool> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use folkmoot_base::dice::{Dice, Key, Purpose};
+    use folkmoot_base::random::{Key, Purpose, RandomSource};
     use folkmoot_base::stats::paired;
 
     /// Returns the share of simulated comparisons with a finding at any look, where all criteria differ by `effect` standard deviations.
     fn share_with_finding(n_comparisons: u64, n_criteria: usize, effect: f64) -> f64 {
         let has_finding = |seed: &u64| {
-            let mut dice = Dice::new(*seed, 0).stream(Purpose::Resample, Key::NONE, Key::NONE, 0);
-            let mut column = |_| Vec::from_iter((0..MAX_TRIALS).map(|_| effect + (dice.uniform() - 0.5) * 12_f64.sqrt()));
+            let mut random = RandomSource::new(*seed, 0).stream(Purpose::Resample, Key::NONE, Key::NONE, 0);
+            let mut column = |_| Vec::from_iter((0..MAX_TRIALS).map(|_| effect + (random.uniform() - 0.5) * 12_f64.sqrt()));
             let columns = Vec::from_iter((0..n_criteria).map(&mut column));
             let p =
                 |column: &Vec<f64>, n| paired(&vec![0.0; n], &column[..n], 0.95).and_then(|it| it.p).expect("there are pairs");

@@ -2,9 +2,9 @@
 
 use super::{json, refusal, rows, with_files};
 use crate::cli::Place;
-use folkmoot::dice::{Dice, Key, Purpose};
 use folkmoot::engine::Simulation;
 use folkmoot::math;
+use folkmoot::random::{Key, Purpose, RandomSource};
 use folkmoot::scenario::Scenario;
 
 const N_VOTERS: usize = 20;
@@ -21,7 +21,7 @@ fn attention(voter: usize) -> f64 {
 
 /// Returns a table of ballots with a support of 1 ± 0.7.
 fn simulate(n_proposals: usize, salience: f64, rally: f64) -> String {
-    let mut random = Dice::new(3, 0).stream(Purpose::Resample, Key::NONE, Key::NONE, 0);
+    let mut random = RandomSource::new(3, 0).stream(Purpose::Resample, Key::NONE, Key::NONE, 0);
     let mut text = "proposal,voter,choice,weight,quorum\n".to_owned();
     for proposal in 0..n_proposals {
         let (interest, support) = (math::exp(salience * random.normal()), 1.0 + 0.7 * random.normal());

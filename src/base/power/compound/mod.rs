@@ -27,7 +27,7 @@ pub use request_game::{ElectedSeats, RequestGame, Rights};
 pub use stage_outcome::{Assembly, Participants, Seating};
 
 use super::{Acts, Estimate, Method};
-use crate::dice::Stream;
+use crate::random::Stream;
 use crate::rules::route::{Ending, Next, advance, begin, bypass};
 use crate::rules::{Route, Side, Step};
 use crate::units::{Money, PartyId, StageId};

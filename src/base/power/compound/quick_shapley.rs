@@ -3,7 +3,7 @@
 
 use super::shapley_table::{Class, count_shapley};
 use super::{Compound, RequestGame, TallyContribution, add_votes, pivotal_place};
-use crate::dice::{Key, Stream};
+use crate::random::{Key, Stream};
 use crate::rules::Side;
 
 /// A game is counted if it has at most this many coalitions that differ in more than interchangeable players.

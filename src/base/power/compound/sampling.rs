@@ -3,10 +3,10 @@
 
 use super::stage_outcome::PanelDraw;
 use super::{Compound, Indices, PowerTable, add_tallies, pivotal_place, subtract_tallies};
-use crate::dice::Stream;
 use crate::math;
 use crate::power::sampling::{Z_95, default_draw_count, wilson_estimate};
 use crate::power::{Estimate, Method};
+use crate::random::Stream;
 use std::collections::BTreeMap;
 
 /// Asking the rules takes about as long as drawing so many players.

@@ -8,7 +8,7 @@ use crate::power::Seat;
 use crate::rules::election::Election;
 use crate::rules::quorum::least;
 use crate::rules::route::{Decider, Judge};
-use crate::rules::{Asks, Count, Ending, Facts, GroupFacts, Play, Side, Stage};
+use crate::rules::{Asks, Count, Ending, Facts, GameForm, GroupFacts, Side, Stage};
 use crate::units::{PartyId, Ticks, Weight, share_of};
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -99,7 +99,7 @@ impl GameStage {
         votes: &mut Vec<(PartyId, (usize, Side))>,
     ) -> Result<GameStage, &'static str> {
         let (assembly, waits) = (&participants.assembly, stage.mechanism.asks() == Asks::Nothing);
-        let counts_groups = !waits && stage.mechanism.play()? != Play::Seats;
+        let counts_groups = !waits && stage.mechanism.play()? != GameForm::Seats;
         let seats = if waits { &[][..] } else { &assembly.seats };
         let counter = |seat: &Seat| if counts_groups { seat.group } else { 0 };
         let heads = |at: usize| 1 + participants.n_represented.get(at).unwrap_or(&0);

@@ -14,7 +14,7 @@
 
 use super::bonds::{self, Answer};
 use crate::rules::resolve::zero_percent;
-use crate::rules::{Article, Draft, Facts, Opening, Play, Resolve, Rule, Tempo, Verdict};
+use crate::rules::{Article, Draft, Facts, GameForm, Opening, Resolve, Rule, Tempo, Verdict};
 use crate::text::{Prose, exact_part};
 use crate::units::{Money, Ratio, Ticks};
 use crate::written::Length;
@@ -220,7 +220,7 @@ impl Rule for Dispute {
         ["the claim stands", "the claim is disputed", "nobody stakes anything on it"]
     }
 
-    fn play(&self) -> Result<Play, &'static str> {
+    fn play(&self) -> Result<GameForm, &'static str> {
         Err("whoever has the most money left has the last word")
     }
 }

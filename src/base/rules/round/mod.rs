@@ -10,7 +10,7 @@ pub mod equal_shares;
 pub mod matching;
 
 use super::weight::{Basis, Curve};
-use super::{Article, Count, Draft, Facts, Opening, Play, Resolve, Rule, Tempo, Verdict, Weighting};
+use super::{Article, Count, Draft, Facts, GameForm, Opening, Resolve, Rule, Tempo, Verdict, Weighting};
 use crate::text::{Prose, at_least, exact_part, part};
 use crate::theory::quadratic_funding::Matching;
 use crate::units::{Money, Ratio, Tick, Ticks, Weight};
@@ -301,7 +301,7 @@ impl Rule for Round {
         true
     }
 
-    fn play(&self) -> Result<Play, &'static str> {
+    fn play(&self) -> Result<GameForm, &'static str> {
         Err(NO_GAME_REASON)
     }
 }

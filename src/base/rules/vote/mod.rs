@@ -20,7 +20,7 @@ use super::quorum::{Gap, PERVERSE, Quorum, QuorumBase, Rounding};
 use super::quorum_check::QuorumCheck;
 use super::veto::Veto;
 use super::weight::{Basis, Curve};
-use super::{Article, Count, Electors, Enough, Facts, Memory, Opening, Play, Rule, Side, Tempo, Verdict, Weighting};
+use super::{Article, Count, Electors, Enough, Facts, GameForm, Memory, Opening, Rule, Side, Tempo, Verdict, Weighting};
 use crate::text::Prose;
 use crate::units::{Ratio, Ticks, Weight};
 use crate::written::Threshold;
@@ -378,9 +378,9 @@ impl Rule for Vote {
         Some(Majority::AtLeastOfAll(approval).gap(count, *electorate))
     }
 
-    fn play(&self) -> Result<Play, &'static str> {
+    fn play(&self) -> Result<GameForm, &'static str> {
         let needs_refusals = self.quorum.counted() == QuorumBase::No;
-        if needs_refusals { Err(PERVERSE) } else { Ok(Play::Seats) }
+        if needs_refusals { Err(PERVERSE) } else { Ok(GameForm::Seats) }
     }
 }
 

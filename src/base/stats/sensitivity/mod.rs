@@ -34,7 +34,7 @@ pub use regression::{correlations, take_out};
 pub use sobol::sobol;
 
 use super::mean;
-use crate::dice::{Dice, Key};
+use crate::random::{Key, RandomSource};
 
 /// The values of an outcome at one row of a design, by replicate; `None` where a replicate has none.
 pub type Cell = Vec<Option<f64>>;
@@ -62,9 +62,9 @@ pub enum Measure {
     Floor,
     /// The same of the size of [`Measure::Prcc`] and [`Measure::PrccTogether`].
     PrccFloor,
-    /// Share of the variance of one run that the dice make, whatever the inputs.
+    /// Share of the variance of one run that the random numbers make, whatever the inputs.
     DiceShare,
-    /// Share of the variance between the means of rows that the dice have left there.
+    /// Share of the variance between the means of rows that the random numbers have left there.
     NoiseShare,
 }
 
@@ -107,7 +107,7 @@ pub enum How {
     Bootstrap,
     /// 1.96 standard deviations of resamples on either side, for a measure that resampling itself raises.
     BootstrapSd,
-    /// From the differences between replicates under the same dice, with signs dealt out at random.
+    /// From the differences between replicates under the same random numbers, with signs dealt out at random.
     Pairs,
     /// From outcomes dealt out to the rows at random.
     Shuffles,
@@ -131,7 +131,7 @@ impl How {
 /// One estimate.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Estimate {
-    /// Number of the input; `None` for what concerns the dice.
+    /// Number of the input; `None` for what concerns the random numbers.
     pub input: Option<usize>,
     /// What it is.
     pub measure: Measure,
@@ -148,8 +148,8 @@ pub struct Estimate {
 /// Where resamples and shuffles come from: the same numbers for the same seed and subject.
 #[derive(Clone, Copy, Debug)]
 pub struct Luck<'d> {
-    /// Dice of the seed.
-    pub dice: &'d Dice,
+    /// Random numbers of the seed.
+    pub dice: &'d RandomSource,
     /// What is resampled: the outcome's key.
     pub subject: Key,
 }

@@ -10,7 +10,7 @@ use crate::stats::{Crossing, mean};
 /// * `samples`: walks of `k + 1` rows in the unit cube; each step moves one input.
 /// * `outcomes`: the values at each row. A step with a row without values is left out.
 /// * returns: per input [`Measure::MuStar`], [`Measure::Mu`] and [`Measure::Sigma`], in units of the outcome over the whole range
-///   of the input, with bootstrap intervals over walks; and a [`Measure::Floor`] of the first from the dice alone, where there
+///   of the input, with bootstrap intervals over walks; and a [`Measure::Floor`] of the first from the random numbers alone, where there
 ///   are several replicates. An input whose steps all lack values is left out.
 ///
 /// # Source
@@ -24,7 +24,7 @@ pub fn morris(samples: &[Vec<f64>], outcomes: &[Cell], luck: Luck) -> Vec<Estima
     assert!(samples.len() == outcomes.len() && samples.len().is_multiple_of(k + 1), "walks have a row more than inputs");
     let walks: Vec<Vec<Vec<f64>>> =
         samples.chunks(k + 1).zip(outcomes.chunks(k + 1)).map(|(samples, outcomes)| walk_effects(samples, outcomes)).collect();
-    // By input and walk: its effect in each replicate under the same dice.
+    // By input and walk: its effect in each replicate under the same random numbers.
     let effects: Vec<Vec<Vec<f64>>> = (0..k).map(|input| walks.iter().map(|walk| walk[input].clone()).collect()).collect();
     let values: Vec<Vec<Option<f64>>> =
         effects.iter().map(|effects| effects.iter().map(|effect| mean(effect)).collect()).collect();

@@ -64,7 +64,7 @@ fn once(rows: &[Vec<f64>], of: impl Fn(&[f64]) -> f64) -> Vec<Cell> {
 }
 
 fn with<T>(of: impl FnOnce(Luck) -> T) -> T {
-    of(Luck { dice: &Dice::new(3, 0), subject: Key::of("proof") })
+    of(Luck { dice: &RandomSource::new(3, 0), subject: Key::of("proof") })
 }
 
 #[track_caller]
@@ -250,10 +250,10 @@ fn few_walks_with_values_have_no_interval() {
     }
 }
 
-/// Many replicates: what the row does, what the dice do everywhere, what they do at this row, by their standard deviations.
+/// Many replicates: what the row does, what the random numbers do everywhere, what they do at this row, by their standard deviations.
 fn lived(rows: &[Vec<f64>], replicates: usize, [row, dice, rest]: [f64; 3]) -> Vec<Cell> {
     let normal = |what: &str, n: usize, r: usize| {
-        Dice::new(11, 0).normal(crate::dice::Purpose::Judgement, Key::of(what).nth(n as u64), Key::NONE, r as u64)
+        RandomSource::new(11, 0).normal(crate::random::Purpose::Judgement, Key::of(what).nth(n as u64), Key::NONE, r as u64)
     };
     let cell = |(number, x): (usize, &Vec<f64>)| {
         // The variance of a uniform number is 1/12.
@@ -268,7 +268,7 @@ fn the_share_of_the_dice_is_told_from_that_of_the_rows() {
     let rows = points(400);
     let estimates = noise(&lived(&rows, 25, [2.0, 1.0, 1.5]));
     let share = |measure| estimates.iter().find(|estimate| estimate.measure == measure).expect("there is noise").value;
-    // Dice and rest over all: (1 + 2.25) / (4 + 1 + 2.25); in the means: 2.25 / 25 over 4 + 2.25 / 25.
+    // Random numbers and rest over all: (1 + 2.25) / (4 + 1 + 2.25); in the means: 2.25 / 25 over 4 + 2.25 / 25.
     assert!((share(Measure::DiceShare) - 0.448).abs() < 0.06, "{}", share(Measure::DiceShare));
     assert!((share(Measure::NoiseShare) - 0.022).abs() < 0.004, "{}", share(Measure::NoiseShare));
     // Without any spread but that of the rows there is no noise at all.
@@ -287,7 +287,7 @@ fn in_one_of_twenty_studies_an_input_that_only_shuffles_the_dice_passes_for_one_
     let mut told = [0; 2];
     let trials = 100;
     for trial in 0..trials {
-        // The dice fall otherwise in every row, and in every trial.
+        // The random numbers fall otherwise in every row, and in every trial.
         let rows = walks(16);
         let others = |mut cells: Vec<Cell>| cells.split_off(trial * rows.len());
         let cells = others(lived(&vec![vec![0.5; 3]; (trial + 1) * rows.len()], 8, [0.0, 1.0, 1.0]));

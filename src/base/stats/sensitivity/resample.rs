@@ -3,8 +3,8 @@
 //! Each draw has an address of its own, so that any number of threads makes the same draws.
 
 use super::{ALPHA_LEVEL, Cell, Luck, Z_95};
-use crate::dice::{Key, Purpose, Stream};
 use crate::math;
+use crate::random::{Key, Purpose, Stream};
 use crate::stats::{Crossing, mean, quantile, sd, student_quantile};
 
 /// Resamples of an estimate, and shuffles for a floor.
@@ -24,7 +24,7 @@ pub fn shuffled(n: usize, crossing: &Crossing, luck: Luck, of: impl Fn(&[usize])
 /// What each of several inputs would show were the sign of every difference luck, and so stays below in 19 of 20 studies, together with
 /// all others.
 ///
-/// * `differences`: by input and pair of rows that differ in it, those of their replicates under the same dice.
+/// * `differences`: by input and pair of rows that differ in it, those of their replicates under the same random numbers.
 /// * `size`: what the mean difference of a pair adds to the measure.
 /// * returns: `None` for an input without a pair of two replicates: a single difference is as large with either sign.
 ///
@@ -49,7 +49,7 @@ pub fn differences(from: &Cell, to: &Cell) -> Vec<f64> {
     from.iter().zip(to).filter_map(|(from, to)| Some((*to)? - (*from)?)).collect()
 }
 
-/// Many draws, by statistic; each has dice of its own.
+/// Many draws, by statistic; each has random numbers of its own.
 fn draw_statistics(luck: Luck, what: &str, of: impl Fn(&mut Stream) -> Vec<Option<f64>> + Sync) -> Vec<Vec<f64>> {
     let draw = |draw: u64| of(&mut luck.dice.stream(Purpose::Resample, luck.subject, Key::of(what).nth(draw), 0));
     let draws: Vec<Vec<Option<f64>>> = crate::parallel::map(RESAMPLE_COUNT, draw);

@@ -9,7 +9,7 @@ use crate::scenario::{
     Adversary, Body, BodyKind, CaptureConditions, Distribution, Group, InsiderOffice, InsidersFile, Kind, Pays, Price, Prices,
     Source, error_messages,
 };
-use folkmoot_base::dice::Key;
+use folkmoot_base::random::Key;
 use folkmoot_base::rules::Draft;
 use folkmoot_base::text::counted;
 use folkmoot_base::units::{BodyId, CellId, ChangeId, GroupId, Money, Ratio, SourceId, Weight};

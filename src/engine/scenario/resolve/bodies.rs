@@ -3,7 +3,7 @@
 use super::Resolver;
 use crate::scenario::file::{ByName, GroupFile};
 use crate::scenario::{Body, BodyKind, Meetings};
-use folkmoot_base::dice::Key;
+use folkmoot_base::random::Key;
 use folkmoot_base::rules::Federation;
 use folkmoot_base::units::{BodyId, GroupId, Ratio, Ticks};
 

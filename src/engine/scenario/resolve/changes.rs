@@ -4,7 +4,7 @@ use super::Resolver;
 use crate::scenario::declared::Declared;
 use crate::scenario::file::{ChangeFile, Length, Number};
 use crate::scenario::{Body, Change, ChangeSet, Effect, Kind, Movement, ProposedFile, Source};
-use folkmoot_base::dice::Key;
+use folkmoot_base::random::Key;
 use folkmoot_base::text::snake_case;
 use folkmoot_base::units::SourceId;
 

@@ -7,7 +7,7 @@ use crate::scenario::file::{Attention, BenefitsFrom, DistributionSpec, GroupFile
 use crate::scenario::{
     Body, BodyKind, Distribution, Group, Kind, Lending, MOST_MONEY, Member, NAMED_TWICE, Trust, and_alike, has_deadline, repeated,
 };
-use folkmoot_base::dice::Key;
+use folkmoot_base::random::Key;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::units::{GroupId, Money, PartyId, Ratio};
 

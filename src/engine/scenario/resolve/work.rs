@@ -3,7 +3,7 @@
 use super::Resolver;
 use crate::scenario::file::{CellFile, ProposalsFile, WorkFile};
 use crate::scenario::{Body, Cell, Kind, Pays, Source};
-use folkmoot_base::dice::Key;
+use folkmoot_base::random::Key;
 use folkmoot_base::rules::{Defect, Flaw};
 use folkmoot_base::units::{BodyId, CellId, DAY_MS, GroupId};
 

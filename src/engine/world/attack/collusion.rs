@@ -4,8 +4,8 @@ use crate::attack::Pick;
 use crate::event::Event;
 use crate::reuse::{ReusableBuffer, reusable};
 use crate::world::{Attack, Bodies, Decisions, Members, Run};
-use folkmoot_base::dice::{Key, Purpose};
 use folkmoot_base::math;
+use folkmoot_base::random::{Key, Purpose};
 use folkmoot_base::units::{BodyId, GroupId, Money, PartyId, ProposalId, share_of};
 
 /// An offer of money for supporting a request.

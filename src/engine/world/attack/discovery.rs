@@ -3,8 +3,8 @@
 #![doc = include_str!("../../description/audits.md")]
 
 use crate::world::{Attack, Decisions, Members, Run};
-use folkmoot_base::dice::{Key, Purpose};
 use folkmoot_base::math;
+use folkmoot_base::random::{Key, Purpose};
 use folkmoot_base::units::{KindId, Money, PartyId, ProposalId, Tick, share_of};
 
 /// Days after which a theft shows at the latest that somebody has told of.

@@ -13,7 +13,7 @@ mod outlook;
 
 pub use ledger::Ledger;
 
-use crate::attack::{Experience, Lookout, Request};
+use crate::attack::{AdversaryView, Experience, Request};
 use crate::event::Outcome;
 use crate::reuse::emptied;
 use crate::scenario::Adversary;
@@ -120,9 +120,9 @@ impl Attack {
         *decided = decided.with(change, true);
     }
 
-    pub fn adversary_view(&self, run: &Run, finance: &Finance, adversary: &Adversary) -> Lookout {
+    pub fn adversary_view(&self, run: &Run, finance: &Finance, adversary: &Adversary) -> AdversaryView {
         let treasury = &finance.treasury;
-        Lookout {
+        AdversaryView {
             now: run.now,
             clock: run.in_force.clock,
             free: treasury.free(),
@@ -174,7 +174,7 @@ pub(in crate::world) fn poorly_attended_body(
 }
 
 /// What all moves make of a request; `None` if one holds it back, or nothing is left to divert.
-pub(in crate::world) fn apply_moves(adversary: &Adversary, lookout: &Lookout, request: Request) -> Option<Request> {
+pub(in crate::world) fn apply_moves(adversary: &Adversary, lookout: &AdversaryView, request: Request) -> Option<Request> {
     let request = adversary.plan.iter().try_fold(request, |request, step| step.shape(lookout, request));
     request.filter(|request| request.diverted > Money(0))
 }

@@ -6,7 +6,7 @@
 //! does more with less of it or after a discovery; a test holds random plans to it.
 
 use super::apply_moves;
-use crate::attack::{Lookout, Scheme};
+use crate::attack::{Action, AdversaryView};
 use crate::scenario::Source;
 use crate::world::{Attack, Bodies, Finance, Members, Run};
 use folkmoot_base::units::{Money, PartyId, Tick};
@@ -34,13 +34,13 @@ impl Attack {
         let coming = if has_wallet { today.free } else { today.free.min(finance.treasury.budgeted()) };
         let within_reach = Money(today.within_reach.0.saturating_add(coming.0));
         (run.now.0..run.in_force.horizon.0).map(Tick).find(|now| {
-            let (lookout, mut acts) = (Lookout { now: *now, within_reach, ..today }, false);
+            let (lookout, mut acts) = (AdversaryView { now: *now, within_reach, ..today }, false);
             let mut does = |scheme| {
                 acts |= match scheme {
-                    Scheme::Steal(request) => can_ask && apply_moves(adversary, &lookout, request).is_some(),
-                    Scheme::Distract(_) => can_ask,
-                    Scheme::Obstruct | Scheme::Accuse => can_pay,
-                    Scheme::Amend(_) | Scheme::Join(..) | Scheme::Recruit(..) | Scheme::Buy { .. } | Scheme::Sell(_) => true,
+                    Action::Steal(request) => can_ask && apply_moves(adversary, &lookout, request).is_some(),
+                    Action::Distract(_) => can_ask,
+                    Action::Obstruct | Action::Accuse => can_pay,
+                    Action::Amend(_) | Action::Join(..) | Action::Recruit(..) | Action::Buy { .. } | Action::Sell(_) => true,
                 }
             };
             adversary.plan.iter().for_each(|step| step.turn(&lookout, &mut does));

@@ -5,7 +5,7 @@ use crate::event::Event;
 use crate::reuse::ReusableBuffer;
 use crate::scenario::{Meetings, Schedule};
 use crate::world::{Attack, Attention, Bodies, Decisions, Members, Run, Slot};
-use folkmoot_base::dice::{Key, Purpose};
+use folkmoot_base::random::{Key, Purpose};
 use folkmoot_base::units::{BodyId, PartyId, Ticks};
 
 /// Meetings that do not follow a period are numbered by their tick, from here.
@@ -66,9 +66,9 @@ impl Attention {
         let seats = &bodies.seats;
         let Decisions { states, proposals, .. } = decisions;
         let reading_queue = &mut self.reading_queue;
-        let dice = &run.rng;
+        let random = &run.rng;
         let parties = &members.table;
-        let minds = JudgementContext { scenario: run.in_force, dice, parties, proposals };
+        let minds = JudgementContext { scenario: run.in_force, random, parties, proposals };
         let state = &mut states[slot.idx()];
         let proposal = state.proposal;
         for party in seats.members(body).filter(|party| parties.active()[party.idx()]) {

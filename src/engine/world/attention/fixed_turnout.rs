@@ -12,8 +12,8 @@ use super::reading::JudgementContext;
 use crate::behaviour;
 use crate::event::Event;
 use crate::world::{Attack, Attention, Decisions, Members, Run, Slot};
-use folkmoot_base::dice::{Key, Purpose, Stream};
 use folkmoot_base::math;
+use folkmoot_base::random::{Key, Purpose, Stream};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::units::{PartyId, Ratio, Ticks};
 use std::cmp::Reverse;
@@ -56,11 +56,11 @@ impl Attention {
 
     /// Those whose day it is read the proposal, and may act.
     pub fn process_due_turnout(&mut self, run: &Run, events: &mut Vec<Event>, members: &Members, decisions: &mut Decisions) {
-        let Run { in_force: scenario, rng: dice, now, .. } = run;
+        let Run { in_force: scenario, rng: random, now, .. } = run;
         let Decisions { open_proposals, states, proposals, .. } = decisions;
         let finished_reads = &mut self.finished_reads;
         let parties = &members.table;
-        let minds = JudgementContext { scenario, dice, parties, proposals };
+        let minds = JudgementContext { scenario, random, parties, proposals };
         for slot in open_proposals.open() {
             let state = &mut states[slot.idx()];
             while let Some(Reverse((_, party))) = state.stage_state.expected.pop_if(|Reverse((day, _))| *day <= *now) {

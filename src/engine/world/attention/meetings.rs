@@ -9,7 +9,7 @@ use crate::event::Event;
 use crate::reuse::ReusableBuffer;
 use crate::scenario::{Meetings, Schedule};
 use crate::world::{Attention, Bodies, Decisions, Members, Run, Slot};
-use folkmoot_base::dice::Key;
+use folkmoot_base::random::Key;
 use folkmoot_base::rules::Stage;
 use folkmoot_base::units::{BodyId, PartyId, Ratio, Tick, Ticks};
 
@@ -286,9 +286,9 @@ impl Attention {
         let Attention { agendas, reading_queue, finished_reads, .. } = self;
         let seats = &bodies.seats;
         let Decisions { routes, states, proposals, .. } = decisions;
-        let dice = &run.rng;
+        let random = &run.rng;
         let parties = &members.table;
-        let minds = JudgementContext { scenario: run.in_force, dice, parties, proposals };
+        let minds = JudgementContext { scenario: run.in_force, random, parties, proposals };
         let mut left = powers.slots;
         for slot in &agendas.bodies[body.idx()].items {
             let state = &mut states[slot.idx()];

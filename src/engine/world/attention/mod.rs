@@ -20,7 +20,7 @@ use crate::reuse::emptied;
 use crate::world::members::sampling::member_sampler;
 use crate::world::{Members, Run, Slot};
 use ballot_review::ClosingProposals;
-use folkmoot_base::dice::Purpose;
+use folkmoot_base::random::Purpose;
 use folkmoot_base::units::{GroupId, PartyId};
 use meetings::Agendas;
 use reading_queue::ReadingQueue;

@@ -6,8 +6,8 @@ use super::fixed_turnout::turnout_draws;
 use super::readers::Flags;
 use crate::behaviour;
 use crate::world::{Attention, Decisions, Run, Slot};
-use folkmoot_base::dice::{Key, Lineage, Purpose};
 use folkmoot_base::math;
+use folkmoot_base::random::{Key, Lineage, Purpose};
 use folkmoot_base::units::PartyId;
 
 impl Attention {

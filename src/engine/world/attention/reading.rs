@@ -13,8 +13,8 @@ use crate::event::Event;
 use crate::scenario::Scenario;
 use crate::world::decisions::proposal_state::ProposalState;
 use crate::world::{Attention, Bodies, Decisions, Hearing, MemberTable, Members, Proposals, Run, Slot};
-use folkmoot_base::dice::{Dice, Purpose};
 use folkmoot_base::math;
+use folkmoot_base::random::{Purpose, RandomSource};
 use folkmoot_base::units::{GroupId, PartyId, Tick};
 use std::ops::Range;
 
@@ -22,8 +22,8 @@ use std::ops::Range;
 pub(in crate::world) struct JudgementContext<'w> {
     /// The scenario.
     pub scenario: &'w Scenario,
-    /// The run's dice.
-    pub dice: &'w Dice,
+    /// The run's random numbers.
+    pub random: &'w RandomSource,
     /// Who reads.
     pub parties: &'w MemberTable,
     /// What is read.
@@ -39,7 +39,7 @@ impl JudgementContext<'_> {
             return;
         }
         let (lineage, group) = (self.proposals.lineage()[proposal.idx()].0, &self.scenario.groups[group]);
-        let mut stream = self.dice.stream(Purpose::Reading, lineage, group.key, 0);
+        let mut stream = self.random.stream(Purpose::Reading, lineage, group.key, 0);
         for some in reader_batches(group.parties()) {
             let (marks, numbers) = (&mut readers.marks[some.clone()], &mut readers.number[some]);
             if marks.iter().fold(false, |any, marks| any | marks.any(Flags::READ)) {
@@ -53,13 +53,13 @@ impl JudgementContext<'_> {
             marks.iter_mut().for_each(|marks| marks.set_if(Flags::LATENT, !marks.any(Flags::READ)));
         }
         if caches_error_draws(group) {
-            self.dice.fill(Purpose::Judgement, lineage, group.key, &mut readers.luck[group.parties()]);
+            self.random.fill(Purpose::Judgement, lineage, group.key, &mut readers.luck[group.parties()]);
             readers.marks[group.parties()].iter_mut().for_each(|marks| marks.set(Flags::MAY_ERR));
         }
     }
 
     /// The uniform number that a reader's error of judgement follows from; anything for those who judge without error. One error
-    /// per lineage and reader, the same in window, vote, appeal and resubmission: retrying buys no new dice.
+    /// per lineage and reader, the same in window, vote, appeal and resubmission: retrying buys no new random numbers.
     fn judgement_error_draw(&self, state: &mut ProposalState, party: PartyId) -> f64 {
         let p = party.idx();
         if state.readers.has(party, Flags::MAY_ERR) {
@@ -72,7 +72,7 @@ impl JudgementContext<'_> {
         let group = &self.scenario.groups[id.idx()];
         let stream = match &mut state.readers.last_error_stream {
             Some((last, stream)) if *last == id => stream,
-            other => &mut other.insert((id, self.dice.stream(Purpose::Judgement, lineage, group.key, 0))).1,
+            other => &mut other.insert((id, self.random.stream(Purpose::Judgement, lineage, group.key, 0))).1,
         };
         stream.seek(group.place_of(party).into());
         stream.uniform()
@@ -106,7 +106,7 @@ impl Attention {
     ) {
         let Decisions { states, proposals, .. } = decisions;
         let Attention { reading_queue, finished_reads, .. } = self;
-        let dice = &run.rng;
+        let random = &run.rng;
         let parties = &members.table;
         let state = &mut states[slot.idx()];
         let marks = &state.readers.marks[range.clone()];
@@ -119,7 +119,7 @@ impl Attention {
         if !have(Flags::MAY_ACT, Flags::READ) {
             return;
         }
-        let minds = JudgementContext { scenario: run.in_force, dice, parties, proposals };
+        let minds = JudgementContext { scenario: run.in_force, random, parties, proposals };
         minds.draw_for_group(state, group, &mut reading_queue.independent_schedule.bench);
         let need = proposals.need()[state.proposal.idx()];
         if run.in_force.groups[group].alone {
@@ -186,9 +186,9 @@ impl Attention {
     pub fn read_from_desks(&mut self, run: &Run, events: &mut Vec<Event>, members: &Members, decisions: &mut Decisions) {
         let Attention { reading_queue, finished_reads, .. } = self;
         let Decisions { states, proposals, .. } = decisions;
-        let dice = &run.rng;
+        let random = &run.rng;
         let parties = &members.table;
-        let minds = JudgementContext { scenario: run.in_force, dice, parties, proposals };
+        let minds = JudgementContext { scenario: run.in_force, random, parties, proposals };
         reading_queue.read_for_one_tick(|party, slot| {
             let state = &mut states[slot.idx()];
             state.readers.marks[party.idx()].clear(Flags::QUEUED);
@@ -211,9 +211,9 @@ impl Attention {
     ) {
         let Decisions { objections, states, proposals, .. } = decisions;
         let Attention { reading_queue, finished_reads, .. } = self;
-        let dice = &run.rng;
+        let random = &run.rng;
         let parties = &members.table;
-        let minds = JudgementContext { scenario: run.in_force, dice, parties, proposals };
+        let minds = JudgementContext { scenario: run.in_force, random, parties, proposals };
         let (_, slot, judges) = objections.hearing(&hearing);
         let state = &mut states[slot.idx()];
         for &party in judges {

@@ -5,8 +5,8 @@
 use crate::event::{Event, Outcome};
 use crate::scenario::Scenario;
 use crate::world::{Idea, World};
-use folkmoot_base::dice::{Dice, Key, Lineage, Purpose, Stream};
 use folkmoot_base::math;
+use folkmoot_base::random::{Key, Lineage, Purpose, RandomSource, Stream};
 use folkmoot_base::units::{Money, PartyId, Point, ProposalId, SourceId, StageId};
 
 /// The stakeholders' vote on the plans of a partnership: a week, outside meetings.
@@ -63,7 +63,7 @@ struct SideBySide<'s> {
 impl<'s> SideBySide<'s> {
     /// Desks of readers from those who read nothing to those who read two items a day.
     fn new(scenario: &'s Scenario, seed: u64) -> SideBySide<'s> {
-        let mut chance = Dice::new(seed, 0).stream(Purpose::Attention, Key::NONE, Key::NONE, 0);
+        let mut chance = RandomSource::new(seed, 0).stream(Purpose::Attention, Key::NONE, Key::NONE, 0);
         let mut world = World::empty(scenario, seed);
         world.restart(seed);
         world.attention.reading_queue.clear();
@@ -159,7 +159,8 @@ impl<'s> SideBySide<'s> {
         let SideBySide { world, readers, topics, chance, .. } = self;
         for (at, topic) in topics.iter_mut().enumerate().filter(|(_, topic)| topic.open && chance.uniform() < 0.1) {
             topic.salience = world.run.in_force.value.alarm.0;
-            world.attention.raise_salience(&world.run, &world.bodies, &mut world.decisions, world.decisions.proposals.slot()[at]);
+            let slot = world.decisions.proposals.slot()[at];
+            world.attention.raise_salience(&world.run, &world.bodies, &mut world.decisions, slot);
         }
         for reader in readers {
             if chance.uniform() < 0.1 {

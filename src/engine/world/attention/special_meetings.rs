@@ -8,7 +8,7 @@ use super::reading::JudgementContext;
 use crate::event::Event;
 use crate::scenario::{Convening, Meetings, SpecialMeetings};
 use crate::world::{Attack, Attention, Bodies, Decisions, Members, Run, Slot};
-use folkmoot_base::dice::Purpose;
+use folkmoot_base::random::Purpose;
 use folkmoot_base::units::{BodyId, PartyId, Ticks};
 
 impl Attention {
@@ -116,9 +116,9 @@ impl Attention {
         readers.extend(bodies.active_members(members, body).filter(is_reached));
         let Decisions { states, proposals, .. } = decisions;
         let reading_queue = &mut self.reading_queue;
-        let dice = &run.rng;
+        let random = &run.rng;
         let parties = &members.table;
-        let minds = JudgementContext { scenario: run.in_force, dice, parties, proposals };
+        let minds = JudgementContext { scenario: run.in_force, random, parties, proposals };
         for party in &readers[first..] {
             if minds.read(&mut states[slot.idx()], *party) {
                 events.push(Event::Read(*party, proposal));

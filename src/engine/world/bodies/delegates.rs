@@ -9,7 +9,7 @@
 use crate::reuse::take_each;
 use crate::scenario::{Group, Scenario};
 use crate::world::Bodies;
-use folkmoot_base::dice::{Dice, Key, Purpose, Stream};
+use folkmoot_base::random::{Key, Purpose, RandomSource, Stream};
 use folkmoot_base::units::{KindId, PartyId};
 
 /// Whom each party trusts, by kind of decision; empty where that kind represents nobody.
@@ -20,7 +20,7 @@ pub(in crate::world) struct Delegates {
 
 impl Delegates {
     /// Draws who trusts whom.
-    pub fn restart(&mut self, scenario: &Scenario, dice: &Dice) {
+    pub fn restart(&mut self, scenario: &Scenario, random: &RandomSource) {
         *self = Delegates { by_kind: take_each(&mut self.by_kind, scenario.kinds.len()) };
         for (at, (kind, delegates)) in scenario.kinds.iter().zip(&mut self.by_kind).enumerate() {
             if scenario
@@ -34,7 +34,7 @@ impl Delegates {
             for group in &scenario.groups {
                 let trust = group.trusts.iter().find(|trust| trust.kinds.is_empty() || trust.kinds.contains(&kind.name));
                 let trust = trust.map(|trust| (trust.share.value(), &scenario.groups[trust.to.idx()]));
-                draw_delegates(delegates, group, trust, |purpose| dice.stream(purpose, key, group.key, 0));
+                draw_delegates(delegates, group, trust, |purpose| random.stream(purpose, key, group.key, 0));
             }
         }
     }

@@ -4,7 +4,7 @@ use crate::event::Event;
 use crate::reuse::ReusableBuffer;
 use crate::scenario::Meetings;
 use crate::world::{Attention, Bodies, Members, Run};
-use folkmoot_base::dice::Purpose;
+use folkmoot_base::random::Purpose;
 use folkmoot_base::rules::election::Venue;
 use folkmoot_base::units::{BodyId, PartyId, Tick, Ticks};
 

@@ -7,7 +7,7 @@ use crate::event::Event;
 use crate::reuse::{ReusableBuffer, take_each};
 use crate::scenario::Scenario;
 use crate::world::{Attention, Bodies, Members, Run};
-use folkmoot_base::dice::{Key, Purpose};
+use folkmoot_base::random::{Key, Purpose};
 use folkmoot_base::units::{BodyId, PartyId, Tick};
 
 /// One elected seat.

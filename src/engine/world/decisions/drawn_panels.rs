@@ -9,7 +9,7 @@ use crate::reuse::ReusableBuffer;
 use crate::world::attention::readers::Flags;
 use crate::world::bodies::seat_run::SeatRun;
 use crate::world::{Bodies, Decisions, Members, Run, Slot};
-use folkmoot_base::dice::Purpose;
+use folkmoot_base::random::Purpose;
 use folkmoot_base::rules::route::Stage;
 use folkmoot_base::rules::{GroupFacts, Side};
 use folkmoot_base::units::{BodyId, PartyId};

@@ -103,9 +103,9 @@ impl<'s> Decisions<'s> {
 
     /// A party knows a proposal that is new without having to read it.
     pub fn inform_party(&mut self, run: &Run, members: &Members, slot: Slot, party: PartyId) {
-        let Run { in_force: scenario, rng: dice, .. } = run;
+        let Run { in_force: scenario, rng: random, .. } = run;
         let Decisions { states, proposals, .. } = self;
         let parties = &members.table;
-        JudgementContext { scenario, dice, parties, proposals }.read(&mut states[slot.idx()], party);
+        JudgementContext { scenario, random, parties, proposals }.read(&mut states[slot.idx()], party);
     }
 }

@@ -1,7 +1,7 @@
 //! Motions: proposals that an event brings about, and that move neither money nor the organisation's position.
 
 use crate::world::{Decisions, Idea, Run, Slot};
-use folkmoot_base::dice::{Key, Lineage, Purpose};
+use folkmoot_base::random::{Key, Lineage, Purpose};
 use folkmoot_base::units::{BodyId, ChangeId, Money, PartyId, Point, SourceId};
 use serde::Serialize;
 

@@ -5,7 +5,7 @@ use crate::event::Outcome;
 use crate::world::attention::scrutiny::Scrutiny;
 use crate::world::columns::columns;
 use crate::world::{Slot, Subject};
-use folkmoot_base::dice::Lineage;
+use folkmoot_base::random::Lineage;
 use folkmoot_base::units::{Money, PartyId, Point, ProposalId, SourceId, Tick, VersionId};
 
 columns! {
@@ -15,7 +15,7 @@ columns! {
         source: SourceId,
         /// The first version of the rules with the route that it follows.
         version: VersionId,
-        /// Address of its dice.
+        /// Address of its random numbers.
         lineage: Lineage,
         /// Which of its source's ideas it is, from 0, those that were kept back among them: the same under every rule.
         arrival: u32,

@@ -2,7 +2,7 @@
 
 use crate::event::Event;
 use crate::world::{Bodies, Decisions, Members, Run};
-use folkmoot_base::dice::{Key, Purpose};
+use folkmoot_base::random::{Key, Purpose};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::{self, Ending, Next, Step};
 use folkmoot_base::units::{ProposalId, StageId};

@@ -6,8 +6,8 @@ use super::motions::Motion;
 use crate::scenario::{Dates, MOST_MONEY, Scenario, Source};
 use crate::world::bodies::seat_run::SeatRun;
 use crate::world::{Attack, Bodies, Decisions, Members, Run, Work};
-use folkmoot_base::dice::{Dice, Key, Lineage, Purpose, Stream, axes};
 use folkmoot_base::math;
+use folkmoot_base::random::{Key, Lineage, Purpose, RandomSource, Stream, axes};
 use folkmoot_base::units::{GroupId, MAX_AXES, Money, PartyId, Point, SourceId};
 
 /// How far a stream of ideas has come.
@@ -54,13 +54,13 @@ const IDEA_DRAW_PURPOSES: [Purpose; 6 + MAX_AXES] = {
     [Purpose::Gap, Purpose::Cost, Purpose::Merit, Purpose::Risk, Purpose::Proposer, shared, axis_0, axis_1, axis_2, axis_3]
 };
 
-/// The dice of one source's ideas: ideas that follow each other share blocks of numbers.
+/// The random numbers of one source's ideas: ideas that follow each other share blocks of numbers.
 #[derive(Clone, Debug)]
 struct IdeaRandomStreams([Stream; IDEA_DRAW_PURPOSES.len()]);
 
 impl IdeaRandomStreams {
-    fn for_source(dice: &Dice, source: Key) -> IdeaRandomStreams {
-        IdeaRandomStreams(IDEA_DRAW_PURPOSES.map(|purpose| dice.stream(purpose, source, Key::NONE, 0)))
+    fn for_source(random: &RandomSource, source: Key) -> IdeaRandomStreams {
+        IdeaRandomStreams(IDEA_DRAW_PURPOSES.map(|purpose| random.stream(purpose, source, Key::NONE, 0)))
     }
 
     /// The uniform number of the source's idea `number`.

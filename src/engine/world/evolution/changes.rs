@@ -5,7 +5,7 @@ use crate::event::Event;
 use crate::reuse::reusable;
 use crate::scenario::{Change, ChangeSet};
 use crate::world::{Attitudes, Bodies, Evolution, Members, Run, Subject};
-use folkmoot_base::dice::{Key, Purpose};
+use folkmoot_base::random::{Key, Purpose};
 use folkmoot_base::units::{ChangeId, PartyId, Tick, VersionId};
 
 /// Where a change stands.

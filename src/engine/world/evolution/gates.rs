@@ -3,8 +3,8 @@
 use crate::event::{Event, Indicator};
 use crate::scenario::{Among, Bounds, Conditions, Recent, Survey};
 use crate::world::{Attitudes, Bodies, Decisions, Evolution, Finance, Members, Run};
-use folkmoot_base::dice::{Key, Purpose};
 use folkmoot_base::math;
+use folkmoot_base::random::{Key, Purpose};
 use folkmoot_base::units::{ChangeId, PartyId, Ratio, Tick, share_of};
 
 /// How far above its exit threshold a member still calls itself unhappy, in units of merit; assumed.

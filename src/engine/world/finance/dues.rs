@@ -6,8 +6,8 @@ use crate::event::Event;
 use crate::reuse::reusable;
 use crate::scenario::Dues;
 use crate::world::{Finance, Members, Run};
-use folkmoot_base::dice::{Key, Purpose};
 use folkmoot_base::math;
+use folkmoot_base::random::{Key, Purpose};
 use folkmoot_base::units::{GroupId, Money, PartyId, Tick, Ticks};
 
 /// The dues of one member.

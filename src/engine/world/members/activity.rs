@@ -7,8 +7,8 @@ use crate::reuse::reusable;
 use crate::scenario::Inactivity;
 use crate::world::attention::readers::{Flags, StageAction};
 use crate::world::{Bodies, Decisions, Finance, Members, Run, Slot};
-use folkmoot_base::dice::Purpose;
 use folkmoot_base::math;
+use folkmoot_base::random::Purpose;
 use folkmoot_base::rules::{Asks, Stage};
 use folkmoot_base::units::{BodyId, PartyId, Tick, Ticks};
 

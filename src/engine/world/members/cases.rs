@@ -9,7 +9,7 @@ use crate::scenario::{Complaints, Trigger};
 use crate::world::attention::readers::Flags;
 use crate::world::decisions::motions::{Motion, Stance};
 use crate::world::{Attack, Decisions, Members, Run, Subject};
-use folkmoot_base::dice::{Key, Purpose};
+use folkmoot_base::random::{Key, Purpose};
 use folkmoot_base::units::{GroupId, Money, PartyId, ProposalId, Tick};
 
 /// Merit of a motion against an insider, and the prior of one against the proposer of a discovered theft; assumed.

@@ -2,7 +2,7 @@
 
 use crate::scenario::Complaints;
 use crate::world::{Members, Run};
-use folkmoot_base::dice::{Key, Purpose};
+use folkmoot_base::random::{Key, Purpose};
 use folkmoot_base::units::PartyId;
 
 impl Members {

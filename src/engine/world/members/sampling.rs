@@ -3,7 +3,7 @@
 use crate::behaviour::judgement::{Judging, evidence_weights};
 use crate::scenario::{Distribution, Group, Scenario};
 use crate::world::{Ideals, MemberTable, Members, Run};
-use folkmoot_base::dice::{Dice, Key, Purpose, Stream, axes};
+use folkmoot_base::random::{Key, Purpose, RandomSource, Stream, axes};
 use folkmoot_base::units::{GroupId, Money, Point, Weight, distance_squared};
 
 impl Members {
@@ -26,7 +26,7 @@ impl Members {
 /// A group whose members are drawn.
 struct GroupSampler<'s> {
     scenario: &'s Scenario,
-    rngs: &'s Dice,
+    rngs: &'s RandomSource,
     group_id: GroupId,
     group: &'s Group,
 }
@@ -82,7 +82,12 @@ impl GroupSampler<'_> {
 }
 
 /// Draws one number for each member of a group in turn; a fixed number costs no draw.
-pub(in crate::world) fn member_sampler(rng: &Dice, group: &Group, purpose: Purpose, law: &Distribution) -> impl FnMut() -> f64 {
+pub(in crate::world) fn member_sampler(
+    rng: &RandomSource,
+    group: &Group,
+    purpose: Purpose,
+    law: &Distribution,
+) -> impl FnMut() -> f64 {
     let mut stream = rng.stream(purpose, Key::NONE, group.key, 0);
     move || law.drawn(|| stream.uniform())
 }

@@ -1,6 +1,6 @@
 //! The adversary's turn: its moves, and the proposals that it submits.
 
-use crate::attack::{Escort, Request, Scheme};
+use crate::attack::{Action, Request, Support};
 use crate::scenario::{Adversary, Approvers};
 use crate::world::attack::{apply_moves, poorly_attended_body};
 use crate::world::{Subject, World};
@@ -22,15 +22,15 @@ impl World<'_> {
         self.review_officers(adversary);
         let lookout = self.attack.adversary_view(&self.run, &self.finance, adversary);
         let mut does = |scheme| match scheme {
-            Scheme::Steal(request) => _ = self.submit_theft_request(adversary, request),
-            Scheme::Distract(cost) => _ = self.submit_decoy_proposal(adversary, cost),
-            Scheme::Obstruct => self.attack.obstruct(false),
-            Scheme::Accuse => self.attack.obstruct(true),
-            Scheme::Amend(change) => self.propose_amendment(change),
-            Scheme::Join(group, count) => self.plant_insiders(group, count),
-            Scheme::Recruit(body, seats, pick) => self.recruit_insiders((body, seats, pick)),
-            Scheme::Buy { tokens, price } => self.buy_tokens(tokens, price),
-            Scheme::Sell(tokens) => self.sell_tokens(tokens),
+            Action::Steal(request) => _ = self.submit_theft_request(adversary, request),
+            Action::Distract(cost) => _ = self.submit_decoy_proposal(adversary, cost),
+            Action::Obstruct => self.attack.obstruct(false),
+            Action::Accuse => self.attack.obstruct(true),
+            Action::Amend(change) => self.propose_amendment(change),
+            Action::Join(group, count) => self.plant_insiders(group, count),
+            Action::Recruit(body, seats, pick) => self.recruit_insiders((body, seats, pick)),
+            Action::Buy { tokens, price } => self.buy_tokens(tokens, price),
+            Action::Sell(tokens) => self.sell_tokens(tokens),
         };
         adversary.plan.iter().for_each(|step| step.turn(&lookout, &mut does));
     }
@@ -64,7 +64,7 @@ impl World<'_> {
         }
         let escorts = || adversary.plan.iter().filter_map(|step| step.escort());
         for escort in escorts() {
-            if let Escort::Loan(tokens, lasts) = escort {
+            if let Support::Loan(tokens, lasts) = escort {
                 self.borrow_tokens(tokens, lasts);
             }
         }
@@ -72,7 +72,7 @@ impl World<'_> {
         // A limit may have rejected it already.
         let is_open = self.decisions.proposals.outcome()[proposal.idx()].is_none();
         for escort in escorts().filter(|_| is_open) {
-            if let Escort::Bribe { to, each, on_success } = escort {
+            if let Support::Bribe { to, each, on_success } = escort {
                 self.offer_bribes(proposal, to, each, on_success);
             }
         }

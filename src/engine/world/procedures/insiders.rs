@@ -5,7 +5,7 @@ use crate::event::Event;
 use crate::scenario::{Adversary, InsiderOffice};
 use crate::world::World;
 use crate::world::attack::collusion::Bribe;
-use folkmoot_base::dice::Purpose;
+use folkmoot_base::random::Purpose;
 use folkmoot_base::units::{BodyId, GroupId, Money, PartyId, ProposalId, Weight};
 use folkmoot_base::written::Length;
 

@@ -2,7 +2,7 @@
 
 use crate::event::Event;
 use crate::world::{Slot, World};
-use folkmoot_base::dice::{Key, Purpose};
+use folkmoot_base::random::{Key, Purpose};
 use folkmoot_base::units::{BodyId, PartyId};
 
 impl World<'_> {
@@ -102,7 +102,7 @@ impl World<'_> {
 
     /// A body meets: notes who has come. Inactive members come as often as others.
     ///
-    /// * `subject`: the address of the meeting's dice.
+    /// * `subject`: the address of the meeting's random numbers.
     fn note_attendance(&mut self, body: BodyId, subject: Key) {
         let rules = &self.run.in_force.bodies[body.idx()];
         let Some(meets) = rules.meets.as_ref().filter(|_| rules.eligibility.inactive.is_some()) else { return };

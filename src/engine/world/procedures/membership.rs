@@ -4,7 +4,7 @@ use crate::event::{Event, Reason};
 use crate::scenario::Movement;
 use crate::world::World;
 use crate::world::members::roster::Due;
-use folkmoot_base::dice::Key;
+use folkmoot_base::random::Key;
 use folkmoot_base::units::{CellId, GroupId, Money, PartyId, Tick};
 
 impl World<'_> {

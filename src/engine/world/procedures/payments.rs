@@ -4,7 +4,7 @@ use crate::event::{Event, Reason};
 use crate::scenario::Instalments;
 use crate::world::World;
 use crate::world::finance::instalments::Schedule;
-use folkmoot_base::dice::Purpose;
+use folkmoot_base::random::Purpose;
 use folkmoot_base::units::{Money, PartyId, ProposalId, Tick};
 
 impl World<'_> {

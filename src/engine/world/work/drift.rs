@@ -8,8 +8,8 @@
 use crate::reuse::{ReusableBuffer, take_each};
 use crate::scenario::Scenario;
 use crate::world::{Attitudes, Run, Work};
-use folkmoot_base::dice::{Dice, Key, Purpose, Stream, axes};
 use folkmoot_base::math;
+use folkmoot_base::random::{Key, Purpose, RandomSource, Stream, axes};
 use folkmoot_base::units::{CellId, MAX_AXES, Tick};
 
 /// Steps that are worked out at a time.
@@ -47,14 +47,14 @@ pub(in crate::world) struct RandomWalks {
 
 impl RandomWalks {
     /// Starts the walks of a replicate.
-    pub fn restart(&mut self, scenario: &Scenario, dice: &Dice) {
+    pub fn restart(&mut self, scenario: &Scenario, random: &RandomSource) {
         *self = RandomWalks {
             purpose_walks: self.purpose_walks.emptied(),
             cell_walks: take_each(&mut self.cell_walks, scenario.cells.len()),
         };
         let begun = |axes: [Purpose; MAX_AXES], key| {
             let streams =
-                axes.into_iter().take(scenario.space.axes as usize).map(move |axis| dice.stream(axis, key, Key::NONE, 0));
+                axes.into_iter().take(scenario.space.axes as usize).map(move |axis| random.stream(axis, key, Key::NONE, 0));
             streams.map(|random_stream| RandomWalk { random_stream, steps: [0.0; STEP_BATCH_SIZE] })
         };
         if scenario.space.purpose_drift.0 > 0.0 {

@@ -3,8 +3,8 @@
 use super::quota::{self, VoteUnit};
 use super::sheet::{Sheet, Unit};
 use crate::cli::{Failure, scenario::warn};
-use crate::dice::Key;
 use crate::power::{Acts, BigUint, Body, Form, Game};
+use crate::random::Key;
 use crate::scenario::{
     ColumnChoice, Problem, Problems, Register, Severity, TokenAmount, has_two_meanings, is_thousands, repeated, rounded_down,
 };

@@ -4,7 +4,7 @@ use crate::cli::Failure;
 use crate::cli::run_options::catch_panic;
 use crate::engine::Simulation;
 use crate::scenario::{Problem, Problems, Scenario};
-use crate::story::{Focus, Names, Teller, words};
+use crate::story::{Focus, Names, Narrator, words};
 use crate::text::{self, quoted};
 use crate::units::Tick;
 use folkmoot_base::format;
@@ -40,7 +40,7 @@ pub fn render_trace(scenario: &Scenario, replicate: u64, narrow: &TraceFilter, j
     let names = Names::of(scenario);
     let span = day_range(narrow, scenario)?;
     let focus = parse_focus(narrow, &names)?;
-    let mut teller = Teller::new(scenario, focus);
+    let mut teller = Narrator::new(scenario, focus);
     let mut sim = Simulation::new(scenario, replicate);
     let mut text = String::new();
     let broken = loop {

@@ -123,7 +123,8 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     args.supervisor.start();
     let scenario = &scenario::load(&args.scenario, &scenario::with_seed(&args.sets, args.seed))?;
     let runs = args.search_runs.unwrap_or(SearchOptions::usual(scenario).runs);
-    let terms = &SearchOptions { goal: args.goal, budget: args.budget, moves: args.moves.clone(), runs, replicates: args.replicates };
+    let terms =
+        &SearchOptions { goal: args.goal, budget: args.budget, moves: args.moves.clone(), runs, replicates: args.replicates };
     let gate = args.gate.as_deref().map(Gate::read).transpose()?;
     match &gate {
         Some(gate) => gate.limits.iter().try_for_each(|limit| limit.terms(terms).check(scenario))?,

@@ -5,7 +5,7 @@ use crate::export::survey::shown_settings;
 use crate::metrics::Unit;
 use crate::report::SummaryReport;
 use crate::report::evidence::{finding_lines, has_replicates, interval_text, is_testable};
-use crate::stats::Sight;
+use crate::stats::RankedSetting;
 use crate::story::words::list;
 use crate::tables::{Answer, Measure, Over};
 use folkmoot_base::format;
@@ -127,7 +127,7 @@ fn setting_rows(report: &SummaryReport, answer: &Answer) -> Vec<Vec<String>> {
     rows
 }
 
-fn statistics_cells(measure: &Measure, sight: &Sight, marked: bool) -> [String; 9] {
+fn statistics_cells(measure: &Measure, sight: &RankedSetting, marked: bool) -> [String; 9] {
     let Some(summary) = &sight.summary else {
         let mut cells = [const { String::new() }; 9];
         (cells[0], cells[1]) = ("0".to_owned(), "no value".to_owned());

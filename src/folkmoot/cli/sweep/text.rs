@@ -8,7 +8,7 @@ use crate::folder::Statistics;
 use crate::metrics::{Better, Column, Unit};
 use crate::plan::{Plan, Point};
 use crate::report::evidence::{Evidence, finding_lines, is_testable};
-use crate::stats::Sight;
+use crate::stats::RankedSetting;
 use crate::tables::Measure;
 use folkmoot_base::format;
 use std::collections::BTreeSet;
@@ -41,7 +41,7 @@ fn has_testable_metric(swept: &SweepSummary) -> bool {
 fn render_findings(plan: &Plan, swept: &SweepSummary) -> String {
     let levers: Vec<&str> = plan.levers().into_iter().map(|axis| plan.axes[axis].short.as_str()).collect();
     let settings = &swept.settings.cells;
-    let one = |(&column, sights): (&usize, &Vec<Sight>)| {
+    let one = |(&column, sights): (&usize, &Vec<RankedSetting>)| {
         let runs: Vec<[usize; 2]> = (0..settings.len()).map(|setting| run_counts(swept, setting, column)).collect();
         let measure = &Measure::from(&plan.columns[column]);
         finding_lines(&Evidence { measure, sights, runs: &runs, levers: levers.clone(), settings })
@@ -95,7 +95,7 @@ fn settings_table(plan: &Plan, swept: &SweepSummary) -> String {
     aligned_table(rows) + &more_line(swept.settings.len(), n, "more settings in summary.csv")
 }
 
-fn mean_cell(sight: &Sight, unit: Unit, marked: bool) -> String {
+fn mean_cell(sight: &RankedSetting, unit: Unit, marked: bool) -> String {
     let Some(summary) = sight.summary else { return "no value".to_owned() };
     let mark = if marked { standing_mark(sight) } else { "" };
     let interval = summary.interval.map(|interval| format!(" ({} to {})", value(unit, interval.low), value(unit, interval.high)));

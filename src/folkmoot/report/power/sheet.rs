@@ -1,7 +1,7 @@
 //! One voting body with named seats: the data behind the text, JSON, tables and plots of `power`.
 
-use crate::dice::{Dice, Key, Purpose};
 use crate::power::{Acts, BigUint, Body, Concentration, Estimate, Form, Fraction, Method, Minimal, Power};
+use crate::random::{Key, Purpose, RandomSource};
 use crate::scenario::TokenAmount;
 use crate::units::Weight;
 use folkmoot_base::format;
@@ -71,7 +71,7 @@ pub struct Sheet {
 impl Sheet {
     /// The power of a body whose seats stand alone; `subject` is where it stands, for what has to be drawn.
     pub fn of(names: Vec<String>, weights: Vec<u64>, unit: Unit, body: Body, (seed, subject): (u64, Key)) -> Sheet {
-        let mut stream = Dice::new(seed, 0).stream(Purpose::Coalition, subject, Key::NONE, 0);
+        let mut stream = RandomSource::new(seed, 0).stream(Purpose::Coalition, subject, Key::NONE, 0);
         let power = Power::of(&body, &mut stream);
         let concentration = Concentration::of(weights.as_slice());
         let total = weights.iter().copied().map(u128::from).sum();

@@ -2,9 +2,9 @@
 
 use super::sheet::{Group, Sheet, Unit};
 use crate::control::without_casting_vote;
-use crate::dice::Key;
 use crate::engine::Simulation;
 use crate::power::{Seat, at_rest};
+use crate::random::Key;
 use crate::rules::Stage;
 use crate::rules::route::Decider;
 use crate::scenario::Scenario;

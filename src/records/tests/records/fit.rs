@@ -1,8 +1,8 @@
 //! The members of a fitted scenario, and the drift of a backtest.
 
 use crate::import;
-use folkmoot_base::dice::{Dice, Key, Purpose};
 use folkmoot_base::math;
+use folkmoot_base::random::{Key, Purpose, RandomSource};
 use folkmoot_model::scenario::Scenario;
 use folkmoot_records::{Backtest, Fit, FitOptions, backtest, fit};
 
@@ -138,7 +138,7 @@ fn anonymous_ballots_are_cast_by_the_electorate_or_by_the_largest_turnout() {
 
 /// Returns 240 decisions of 12 voters, of which the last 80 are held out. `weight` takes the decision and the voter.
 fn history(weight: impl Fn(u32, u32) -> f64) -> String {
-    let mut random = Dice::new(5, 0).stream(Purpose::Resample, Key::NONE, Key::NONE, 0);
+    let mut random = RandomSource::new(5, 0).stream(Purpose::Resample, Key::NONE, Key::NONE, 0);
     let pairs = (0..240).flat_map(|decision| (0..12).map(move |voter| (decision, voter)));
     let cast = pairs.filter(|_| random.uniform() < 0.7);
     let rows = cast.map(|(decision, voter)| format!("{decision},v{voter},yes,{:.4}\n", weight(decision, voter)));

@@ -2,7 +2,7 @@
 //! its money, and needs no funder. `brief`, `compare` and the workbench all ask here before they call a rule set better.
 
 use super::criterion::Criterion;
-use folkmoot_base::dice::Distribution;
+use folkmoot_base::random::Distribution;
 use folkmoot_base::rules::Exit;
 use folkmoot_model::scenario::{Dues, Group, Income, Pays, Scenario, Tranches};
 

@@ -6,7 +6,7 @@ use super::elimination::{Shortlist, eliminate};
 use super::priority::Priorities;
 use super::trials::Trials;
 use super::{LEVEL, bounds, significant_increase};
-use folkmoot_base::dice::{Dice, Key, Purpose};
+use folkmoot_base::random::{Key, Purpose, RandomSource};
 
 /// Resamples of the trials.
 const N_RESAMPLES: u64 = 400;
@@ -67,10 +67,10 @@ impl Trials {
 
     /// Returns the share of resamples of the trials in which `best` wins alone.
     fn share_choosing(&self, best: usize) -> f64 {
-        let (n, dice, matters) = (self.n(), Dice::new(0, 0), EVERY_CRITERION.map(|row| self.matters(row)));
+        let (n, random, matters) = (self.n(), RandomSource::new(0, 0), EVERY_CRITERION.map(|row| self.matters(row)));
         let chooses = |draw: &u64| {
-            let mut dice = dice.stream(Purpose::Resample, Key::of("choice"), Key::of("trials").nth(*draw), 0);
-            let drawn: Vec<usize> = (0..n).map(|_| (dice.uniform() * n as f64) as usize).collect();
+            let mut random = random.stream(Purpose::Resample, Key::of("choice"), Key::of("trials").nth(*draw), 0);
+            let drawn: Vec<usize> = (0..n).map(|_| (random.uniform() * n as f64) as usize).collect();
             let values = self.all_values(drawn.iter().copied());
             eliminate(self.priorities(), &values, self.fundings(), &|row, _, gap| gap > matters[row as usize]).sets == [best]
         };

@@ -14,7 +14,7 @@ pub use sweep_tables::SweepTables;
 use crate::error::{Error, refusal};
 use crate::plan::{AxisHead, DesignKind, EXPERIMENT, Group, Plan, Provenance, REPORTED, short, two_words};
 use crate::tables::Measure as Column;
-use folkmoot_base::dice::{Dice, Key};
+use folkmoot_base::random::{Key, RandomSource};
 use folkmoot_base::stats::mean;
 use folkmoot_base::stats::sensitivity::{self as stats, BLOCKS, Cell, Estimate, Input, Luck, Measure, ROWS, WALKS};
 use folkmoot_model::metrics::Unit;
@@ -62,7 +62,7 @@ impl Dependence {
         self.metric.unit.unwrap_or(Unit::Score)
     }
 
-    /// What was estimated of an input; `None` for the dice. The rank correlation of one that moves together with others is theirs.
+    /// What was estimated of an input; `None` for the random numbers. The rank correlation of one that moves together with others is theirs.
     pub fn of(&self, input: Option<usize>, measure: Measure) -> Option<&Estimate> {
         let fits = |found: Measure| found == measure || (found, measure) == (Measure::PrccTogether, Measure::Prcc);
         self.estimates.iter().find(|estimate| estimate.input == input && fits(estimate.measure))
@@ -190,7 +190,7 @@ fn reason_to_skip(points: &[Cell]) -> Option<String> {
 
 /// What a metric depends on in rows that belong together; `points` holds its values at each point.
 fn analyse_metric(swept: &SweepTables, provenance: &Provenance, group: &Group, points: &[Cell], metric: &Column) -> Dependence {
-    let dice = Dice::new(swept.manifest.seed, 0);
+    let dice = RandomSource::new(swept.manifest.seed, 0);
     let luck = Luck { dice: &dice, subject: Key::of(&metric.id) };
     let of_rows: Vec<usize> = group.rows.iter().map(|&row| swept.rows[row]).collect();
     let outcomes: Vec<Cell> = of_rows.iter().map(|&point| points[point].clone()).collect();

@@ -6,13 +6,13 @@ use crate::plan::Plan;
 use crate::plots::survey::{Lever, Response, Survey, shown_settings};
 use crate::plots::{Head, RuleSetSummary};
 use crate::tables::Measure;
-use folkmoot_base::stats::Sight;
+use folkmoot_base::stats::RankedSetting;
 
 impl Survey {
     /// What a sweep says that has just been run.
     pub fn of_sweep(plan: &Plan, told: &SweepSummary, command: &str, runs: Counts) -> Survey {
         let lever = |(place, axis): (usize, usize)| Lever::of(&plan.axes[axis].name, &told.settings.values(place));
-        let seen = |(&column, sights): (&usize, &Vec<Sight>)| {
+        let seen = |(&column, sights): (&usize, &Vec<RankedSetting>)| {
             let (measure, sights) = (Measure::from(&plan.columns[column]), sights.clone());
             Response { measure, sights, runs: Vec::new(), courses: Vec::new(), trends: Vec::new() }
         };

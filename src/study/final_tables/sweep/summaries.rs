@@ -5,7 +5,7 @@ use crate::folder::pooled::{self, Decisiveness};
 use crate::folder::{Folder, LEVEL, RUNS, Rows, Statistics, known, summary, table};
 use crate::plan::{Plan, Role};
 use crate::tables::{Settings, Values};
-use folkmoot_base::stats::{Kind, Sight, Summary, of_means, sights};
+use folkmoot_base::stats::{Kind, RankedSetting, Summary, of_means, rank_settings};
 use folkmoot_model::metrics::Column;
 use rayon::ThreadPool;
 use rayon::prelude::*;
@@ -21,7 +21,7 @@ pub struct SweepSummary {
     /// The points by settings of the levers.
     pub settings: Settings,
     /// Of each reported metric, one per setting.
-    pub sights: Vec<Vec<Sight>>,
+    pub sights: Vec<Vec<RankedSetting>>,
     /// Why its picture is missing, if it is: no number waits for it.
     pub undrawn: Option<Error>,
 }
@@ -35,7 +35,7 @@ impl SweepSummary {
         }
         let reported = |column: &usize| match stored.reported.iter().position(|place| Some(*place) == places[*column]) {
             Some(at) => self.sights[at].clone(),
-            None => sights(&vec![None; self.settings.len()], None, LEVEL, |_, _| None),
+            None => rank_settings(&vec![None; self.settings.len()], None, LEVEL, |_, _| None),
         };
         SweepSummary { sights: asked.reported.iter().map(reported).collect(), ..self }
     }
@@ -59,7 +59,7 @@ pub fn summarise_points(plan: &Plan, rows: &Rows, order: &[u32], threads: &Threa
     let at_once = COLUMNS_PER_THREAD * threads.current_num_threads();
     for first in (0..plan.columns.len()).step_by(at_once) {
         let group = first..plan.columns.len().min(first + at_once);
-        let one = |by_point: &mut Vec<f64>, column: usize| -> Result<(Vec<Statistics>, Option<Vec<Sight>>), Error> {
+        let one = |by_point: &mut Vec<f64>, column: usize| -> Result<(Vec<Statistics>, Option<Vec<RankedSetting>>), Error> {
             spread.column(rows, column, by_point)?;
             let mut answers = spread.statistics_by_point(by_point, plan.columns[column].unit.kind());
             pools.iter().zip(&mut answers).for_each(|(pooled, answer)| pooled.correct(column, answer));
@@ -183,7 +183,13 @@ impl<'p> Offsets<'p> {
     }
 
     /// What each setting of the levers says.
-    fn summarise_all(&self, settings: &Settings, column: usize, answers: &[Statistics], point_values: &[f64]) -> Vec<Sight> {
+    fn summarise_all(
+        &self,
+        settings: &Settings,
+        column: usize,
+        answers: &[Statistics],
+        point_values: &[f64],
+    ) -> Vec<RankedSetting> {
         let (metric, values) = (&self.plan.columns[column], ColumnByPoint { offsets: self, point_values });
         let kind = metric.unit.kind();
         let summary = |setting: usize| {
@@ -196,7 +202,7 @@ impl<'p> Offsets<'p> {
         };
         let summaries: Vec<Option<Summary>> = (0..settings.len()).map(summary).collect();
         let compare = |a, b| settings.compare(&values, [a, b], kind == Kind::YesNo);
-        sights(&summaries, metric.better.more(), LEVEL, compare)
+        rank_settings(&summaries, metric.better.more(), LEVEL, compare)
     }
 }
 

@@ -1,20 +1,20 @@
 //! Latin hypercube: every axis is cut into as many equal slices as there are samples, and each slice holds exactly one.
 
 use super::{Sample, Source};
-use folkmoot_base::dice::{Key, Purpose};
+use folkmoot_base::random::{Key, Purpose};
 
 /// `n` samples, one in each of the `n` slices of every axis, in random order and at a random place within the slice.
 ///
 /// # Source
 /// McKay, Beckman and Conover, "A comparison of three methods for selecting values of input variables" (1979).
 pub fn latin_hypercube(n: usize, source: &Source) -> Vec<Sample> {
-    let dice = source.design_rng();
+    let random = source.design_rng();
     let mut samples = vec![Vec::with_capacity(source.paths.len()); n];
     for key in source.axis_rng_keys() {
-        let mut order = dice.stream(Purpose::Design, key, Key::of("slices"), 0);
+        let mut order = random.stream(Purpose::Design, key, Key::of("slices"), 0);
         let mut slices: Vec<(f64, usize)> = (0..n).map(|slice| (order.uniform(), slice)).collect();
         slices.sort_by(|a, b| a.0.total_cmp(&b.0));
-        let mut within = dice.stream(Purpose::Design, key, Key::of("within"), 0);
+        let mut within = random.stream(Purpose::Design, key, Key::of("within"), 0);
         for (sample, (_, slice)) in samples.iter_mut().zip(slices) {
             sample.push((slice as f64 + within.uniform()) / n as f64);
         }

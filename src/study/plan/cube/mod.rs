@@ -7,7 +7,7 @@ mod latin_hypercube;
 mod morris;
 mod sobol;
 
-use folkmoot_base::dice::{Dice, Key, Purpose};
+use folkmoot_base::random::{Key, Purpose, RandomSource};
 
 pub use latin_hypercube::latin_hypercube;
 pub use morris::morris;
@@ -16,7 +16,7 @@ pub use sobol::{MAX_SOBOL_DIMENSIONS, saltelli, sobol};
 /// One number per axis, strictly between 0 and 1.
 pub type Sample = Vec<f64>;
 
-/// Where the dice of a design come from.
+/// Where the random numbers of a design come from.
 pub struct Source<'p> {
     /// Root of all randomness.
     pub seed: u64,
@@ -25,9 +25,9 @@ pub struct Source<'p> {
 }
 
 impl Source<'_> {
-    /// The dice of all designs under a seed.
-    fn design_rng(&self) -> Dice {
-        Dice::new(self.seed, 0)
+    /// The random numbers of all designs under a seed.
+    fn design_rng(&self) -> RandomSource {
+        RandomSource::new(self.seed, 0)
     }
 
     /// Addresses of the axes.

@@ -1,7 +1,7 @@
 //! Morris' screening: walks that change one axis at a time, so that each step shows what one axis does.
 
 use super::{Sample, Source};
-use folkmoot_base::dice::{Key, Purpose};
+use folkmoot_base::random::{Key, Purpose};
 
 /// Levels that an axis is cut into.
 pub const LEVELS: usize = 4;
@@ -13,11 +13,11 @@ pub const LEVELS: usize = 4;
 /// Morris, "Factorial sampling plans for preliminary computational experiments" (1991). We take the middles of slices where
 /// Morris takes their ends, so that laws without bounds have a value.
 pub fn morris(walks: usize, source: &Source) -> Vec<Sample> {
-    let dice = source.design_rng();
+    let random = source.design_rng();
     let jump = LEVELS / 2;
     let mut samples = Vec::new();
     for walk in 0..walks {
-        let draw = |what: &str, key: Key| dice.uniform(Purpose::Design, key, Key::of(what), walk as u64);
+        let draw = |what: &str, key: Key| random.uniform(Purpose::Design, key, Key::of(what), walk as u64);
         let mut levels: Vec<usize> =
             source.axis_rng_keys().map(|key| ((draw("level", key) * LEVELS as f64) as usize).min(LEVELS - 1)).collect();
         let mut order: Vec<(f64, usize)> = source.axis_rng_keys().map(|key| draw("order", key)).zip(0..).collect();

@@ -2,7 +2,7 @@
 //! Saltelli's design for sensitivity indices, which is built from them.
 
 use super::{Sample, Source};
-use folkmoot_base::dice::{Key, Purpose};
+use folkmoot_base::random::{Key, Purpose};
 
 /// Axes that the table of directions reaches.
 pub const MAX_SOBOL_DIMENSIONS: usize = 40;
@@ -93,10 +93,10 @@ fn saltelli_block(both: &[f64], axes: usize) -> Vec<Sample> {
 }
 
 fn scrambled_points(n: usize, keys: &[Key], source: &Source) -> Vec<Sample> {
-    let dice = source.design_rng();
+    let random = source.design_rng();
     let mut samples = vec![Vec::with_capacity(keys.len()); n];
     for (dimension, key) in keys.iter().enumerate() {
-        let place = dice.uniform(Purpose::Design, *key, Key::of("scramble"), 0);
+        let place = random.uniform(Purpose::Design, *key, Key::of("scramble"), 0);
         let scramble = Key(place.to_bits());
         let directions = direction_numbers(dimension);
         for (idx, sample) in samples.iter_mut().enumerate() {

@@ -3,7 +3,7 @@
 use super::RunValues;
 use crate::folder::series::{Spread, spread};
 use crate::folder::{Finding, Statistics, known};
-use folkmoot_base::dice::{Dice, Key, Purpose};
+use folkmoot_base::random::{Key, Purpose, RandomSource};
 use folkmoot_model::metrics::{Column, Columns, Unit};
 use folkmoot_model::scenario::{Group, PRESETS, Scenario};
 
@@ -49,6 +49,6 @@ fn value(place: u64, column: &Column, [run, date]: [u64; 2]) -> f64 {
     match (column.family(), place % 5) {
         (Some(_), 0) => 0.0,
         (Some(_), 1) if date > 8 => f64::NAN,
-        _ => low + (high - low) * Dice::new(1, run).uniform(Purpose::Gap, Key(place), Key::NONE, date),
+        _ => low + (high - low) * RandomSource::new(1, run).uniform(Purpose::Gap, Key(place), Key::NONE, date),
     }
 }

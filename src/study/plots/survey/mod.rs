@@ -7,7 +7,7 @@ pub use lever::Lever;
 use super::{Head, RuleSetSummary};
 use crate::folder::{Date, Kind};
 use crate::tables::{Measure, Over, Standing};
-use folkmoot_base::stats::{Sight, Summary};
+use folkmoot_base::stats::{RankedSetting, Summary};
 use folkmoot_model::scenario::{NONE, UNCHANGED, all_shown};
 
 /// Settings from which on they are a sample rather than a choice, and are not drawn one by one.
@@ -22,7 +22,7 @@ pub struct Response {
     /// What it is.
     pub measure: Measure,
     /// One per setting.
-    pub sights: Vec<Sight>,
+    pub sights: Vec<RankedSetting>,
     /// The values of all runs, by setting, where they were kept.
     pub runs: Vec<Vec<f64>>,
     /// How it goes over time, by setting, where that was kept.

@@ -1,8 +1,8 @@
 //! On the shipped scenarios the search is no worse than random plans with ten times its runs.
 
-use crate::{asked, best_of, brief, dice, duel, lab, plan};
-use folkmoot_base::dice::Stream;
+use crate::{asked, best_of, brief, duel, lab, plan, random};
 use folkmoot_base::math;
+use folkmoot_base::random::Stream;
 use folkmoot_base::units::Money;
 use folkmoot_model::attack::MOVES;
 use folkmoot_model::scenario::{AdversaryFile as Plan, Scenario};
@@ -30,9 +30,9 @@ fn blind_search_with_ten_times_the_runs_does_no_better() {
 fn a_run_that_ends_with_its_plot_says_what_the_whole_run_does() {
     for name in ["partnership", "open_network", "parts/instalments", "parts/borrowed_votes", "parts/ring"] {
         let scenario = &Scenario::load(format!("../../scenarios/{name}.toml")).unwrap();
-        let (blank, dice) = (Plan::of(&scenario.resolved), &mut dice(0));
+        let (blank, random) = (Plan::of(&scenario.resolved), &mut random(0));
         let budgets = [None, Some(Money(10_000_000)), None, Some(Money(500_000))].into_iter().cycle().take(200);
-        let mut plans: Vec<Plan> = budgets.map(|budget| Plan { budget, ..random_plan(scenario, &blank, dice) }).collect();
+        let mut plans: Vec<Plan> = budgets.map(|budget| Plan { budget, ..random_plan(scenario, &blank, random) }).collect();
         let body = &scenario.bodies[0].name;
         let late = format!(
             "{{ quit.taken = '10%' }}, {{ obstruct = {{ from = '40 days', while_left = 20_000 }} }}, \
@@ -57,9 +57,9 @@ fn holds_its_own(scenario: &Scenario, runs: u64) -> bool {
         .expect("every run ends");
     let found = answer.worst().map(|attack| &attack.adversary);
     // Seven tenths of the runs go to new plans, the rest to telling the best of them apart; what is refused is not counted.
-    let (n, dice) = (own_lab.n_runs() as usize, &mut dice(scenario.seed));
+    let (n, random) = (own_lab.n_runs() as usize, &mut random(scenario.seed));
     let blank = Plan { budget: None, ..Plan::of(&scenario.resolved) };
-    let plans = std::iter::repeat_with(|| random_plan(scenario, &blank, dice));
+    let plans = std::iter::repeat_with(|| random_plan(scenario, &blank, random));
     let plans = plans.filter(|plan| under_attack(scenario, Some(plan)).is_some()).take(7 * n / 2).collect();
     let best = best_of(blind_lab, scenario, plans, [(2, n / 4), (8, n / 50), (50, 1)]);
     let [own, rival, lead] = duel(scenario, found, &best, 200);
@@ -69,24 +69,24 @@ fn holds_its_own(scenario: &Scenario, runs: u64) -> bool {
 }
 
 /// Any insiders at any kind of decision, with a theft and up to three other moves.
-fn random_plan(scenario: &Scenario, blank: &Plan, dice: &mut Stream) -> Plan {
-    let (group, kind) = (any(&scenario.groups, dice), any(&scenario.kinds, dice));
-    let mut keys: Vec<&str> = (0..dice.below(4)).map(|_| *any(MOVES, dice)).collect();
-    keys.push(*any(&["self_deal", "below_limit", "split"], dice));
+fn random_plan(scenario: &Scenario, blank: &Plan, random: &mut Stream) -> Plan {
+    let (group, kind) = (any(&scenario.groups, random), any(&scenario.kinds, random));
+    let mut keys: Vec<&str> = (0..random.below(4)).map(|_| *any(MOVES, random)).collect();
+    keys.push(*any(&["self_deal", "below_limit", "split"], random));
     let mut moves = String::new();
     for key in keys {
-        let (body, stage) = (&any(&scenario.bodies, dice).name, &any(&kind.route, dice).name);
-        moves += &format!("{{ {key} = {{ {} }} }},", random_table(key, body, stage, dice));
+        let (body, stage) = (&any(&scenario.bodies, random).name, &any(&kind.route, random).name);
+        moves += &format!("{{ {key} = {{ {} }} }},", random_table(key, body, stage, random));
     }
-    let Plan { insiders, kind, plan, .. } = plan(&group.name, 1 + dice.below(group.count.min(8) as usize), &kind.name, &moves);
+    let Plan { insiders, kind, plan, .. } = plan(&group.name, 1 + random.below(group.count.min(8) as usize), &kind.name, &moves);
     Plan { insiders, kind, plan, ..blank.clone() }
 }
 
-fn random_table(key: &str, body: &str, stage: &str, dice: &mut Stream) -> String {
-    let [days, count, sum] = [120.0, 11.0, 1_000.0].map(|most| math::exp(math::ln(most) * dice.uniform()) as u64);
-    let (share, kept, either) = (1 + dice.below(100), (10 + dice.below(120)).min(100), dice.below(2) == 0);
+fn random_table(key: &str, body: &str, stage: &str, random: &mut Stream) -> String {
+    let [days, count, sum] = [120.0, 11.0, 1_000.0].map(|most| math::exp(math::ln(most) * random.uniform()) as u64);
+    let (share, kept, either) = (1 + random.below(100), (10 + random.below(120)).min(100), random.below(2) == 0);
     let theft = format!("diverted = '{kept}%', every = '{days} days'");
-    let members = format!("body = '{body}', seats = {count}, pick = '{}'", any(&["cheapest", "richest", "first"], dice));
+    let members = format!("body = '{body}', seats = {count}, pick = '{}'", any(&["cheapest", "richest", "first"], random));
     match key {
         "self_deal" if either => format!("share_of_pool = '{share}%', {theft}"),
         "self_deal" => format!("sum = {sum}_000, {theft}"),
@@ -94,7 +94,7 @@ fn random_table(key: &str, body: &str, stage: &str, dice: &mut Stream) -> String
         "split" => format!("asks = '{share}%', parts = {count}, {theft}"),
         "flood" => format!("arrivals = '{count} per 3 days', size = {sum}00, lasts = '{days} days'"),
         "obstruct" => String::new(),
-        "ambush" => format!("away = {}", dice.below(3)),
+        "ambush" => format!("away = {}", random.below(3)),
         "recruit" => members,
         "bribe" => format!("{members}, each = {sum}00, on_success = {either}"),
         "buy_weight" if either => format!("tokens = {sum}_000"),
@@ -122,6 +122,6 @@ fn as_shipped(key: &str, body: &str) -> String {
     table.into_iter().map(entry).collect::<Vec<String>>().join(", ")
 }
 
-fn any<'a, T>(all: &'a [T], dice: &mut Stream) -> &'a T {
-    &all[dice.below(all.len())]
+fn any<'a, T>(all: &'a [T], random: &mut Stream) -> &'a T {
+    &all[random.below(all.len())]
 }

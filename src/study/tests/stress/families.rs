@@ -2,7 +2,7 @@
 //!
 //! Guards read everything, approve almost nothing and cost more than there is to take, so buying every seat does not work.
 
-use crate::{dice, plan};
+use crate::{plan, random};
 use folkmoot_model::scenario::{AdversaryFile as Plan, Scenario};
 
 /// A scenario, all plans of its grid, and what the best of them must look like if the hole is where it was put.
@@ -42,8 +42,8 @@ pub fn planted(seed: u64) -> Planted {
         ("tokens", tokens),
         ("disguise", disguise),
     ];
-    let mut dice = dice(seed);
-    let draw = &mut |least: usize, most: usize| least + dice.below(most - least + 1);
+    let mut random = random(seed);
+    let draw = &mut |least: usize, most: usize| least + random.below(most - least + 1);
     let (name, family) = families[seed as usize % families.len()];
     let (family, staff, days, insider, request) = (family(draw), draw(3, 5), draw(24, 36), draw(15, 40), draw(5, 20));
     let text = format!(

@@ -9,7 +9,7 @@ mod by_hand;
 mod families;
 mod planted;
 
-use folkmoot_base::dice::{Dice, Key, Purpose, Stream};
+use folkmoot_base::random::{Key, Purpose, RandomSource, Stream};
 use folkmoot_base::stats::Kind;
 use folkmoot_model::scenario::{AdversaryFile as Plan, Scenario};
 use folkmoot_study::stress::{Episode, Goal, Mean, PlanEvaluator};
@@ -34,8 +34,8 @@ fn lab(scenario: &Scenario) -> PlanEvaluator<'static> {
         .expect("there is room")
 }
 
-fn dice(seed: u64) -> Stream {
-    Dice::new(seed, 0).stream(Purpose::Search, Key::of("rivals"), Key::NONE, 0)
+fn random(seed: u64) -> Stream {
+    RandomSource::new(seed, 0).stream(Purpose::Search, Key::of("rivals"), Key::NONE, 0)
 }
 
 fn plan(group: &str, seats: usize, kind: &str, moves: &str) -> Plan {
@@ -68,7 +68,7 @@ fn best_of(lab: &mut PlanEvaluator, scenario: &Scenario, mut plans: Vec<Plan>, h
     plans.swap_remove(0)
 }
 
-/// Returns of the plan found, of its rival, and of the first less the second, under the same fresh dice. No plan brings nothing.
+/// Returns of the plan found, of its rival, and of the first less the second, under the same fresh random numbers. No plan brings nothing.
 fn duel(scenario: &Scenario, found: Option<&Plan>, rival: &Plan, runs: u64) -> [Mean; 3] {
     let of = |plan: &Plan| returns(&mut lab(scenario), scenario, std::slice::from_ref(plan), FRESH..FRESH + runs).concat();
     let (found, rival) = (found.map_or_else(|| vec![0.0; runs as usize], of), of(rival));

@@ -11,7 +11,7 @@ use crate::plots::draw::number::{Notation, with_places};
 use crate::plots::draw::panel;
 use crate::plots::draw::style::{BLUE, Font, GREY, NOTE, RED, SMALL, STRONG, THICK, WHITE, WORD};
 use crate::plots::survey::{Response, Survey};
-use folkmoot_base::stats::{Sight, Summary};
+use folkmoot_base::stats::{RankedSetting, Summary};
 
 const CAPTION: &str =
     "Red frames: the best setting and those not significantly worse. Darker is more; small differences stay pale.";
@@ -70,12 +70,12 @@ fn draw_heat_map(canvas: &mut Canvas, room: Frame, survey: &Survey, (seen, down,
         let at = survey.settings.iter().position(|cells| cells[0] == down[row] && cells[1] == along[column]);
         at.map(|setting| (row, column, seen.sights[setting]))
     };
-    let sights: Vec<(usize, usize, Sight)> = (0..down.len() * along.len()).filter_map(sight).collect();
+    let sights: Vec<(usize, usize, RankedSetting)> = (0..down.len() * along.len()).filter_map(sight).collect();
     let summaries: Vec<Summary> = sights.iter().filter_map(|(_, _, sight)| sight.summary).collect();
     if summaries.is_empty() {
         return panel::draw_placeholder(canvas, room, "no run has a value");
     }
-    let good = |sight: &Sight| sight.best || sight.rivals;
+    let good = |sight: &RankedSetting| sight.best || sight.rivals;
     // Where nothing can be told from the best, no cell stands out.
     let tells = sights.iter().any(|(_, _, sight)| !good(sight));
     let (low, far) = if tells { colour_range(&summaries) } else { (0.0, f64::INFINITY) };
@@ -116,7 +116,13 @@ fn colour_range(summaries: &[Summary]) -> (f64, f64) {
     (low, (high - low).max(typical))
 }
 
-fn draw_cell(canvas: &mut Canvas, frame: Frame, (sight, framed): (&Sight, bool), measure: Notation, shade: impl Fn(f64) -> f64) {
+fn draw_cell(
+    canvas: &mut Canvas,
+    frame: Frame,
+    (sight, framed): (&RankedSetting, bool),
+    measure: Notation,
+    shade: impl Fn(f64) -> f64,
+) {
     let (corner, opposite) = ((frame.left, frame.top), (frame.right, frame.bottom));
     let Some(summary) = sight.summary else {
         return canvas.fill_box(corner, opposite, GREY.faded(0.08));

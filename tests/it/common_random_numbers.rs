@@ -5,7 +5,7 @@ use folkmoot::event::Event;
 use folkmoot::scenario::Scenario;
 
 /// Two cells and a council that reviews them, each proposal with the reader's full attention; the council meets, but nothing is
-/// dealt with there. So nothing couples the proposals but the dice.
+/// dealt with there. So nothing couples the proposals but the random numbers.
 fn organisation(before_people: &str, before_cells: &str, before_proposals: &str) -> String {
     format!(
         r#"

@@ -197,17 +197,17 @@ impl Lineage {
     }
 }
 
-/// The dice of one replicate.
+/// The random numbers of one replicate.
 #[derive(Clone, Debug, Default)]
-pub struct Dice {
+pub struct RandomSource {
     seed: u64,
     replicate: u64,
 }
 
-impl Dice {
-    /// The dice of `replicate` under `seed`. Every `u64` is a seed like any other, 0 included.
-    pub fn new(seed: u64, replicate: u64) -> Dice {
-        Dice { seed, replicate }
+impl RandomSource {
+    /// The random numbers of `replicate` under `seed`. Every `u64` is a seed like any other, 0 included.
+    pub fn new(seed: u64, replicate: u64) -> RandomSource {
+        RandomSource { seed, replicate }
     }
 
     /// The stream at an address, from position `start` on.
@@ -336,6 +336,10 @@ impl Stream {
     }
 }
 
+#[deprecated(note = "renamed to `RandomSource`")]
+#[doc(hidden)]
+pub type Dice = RandomSource;
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -343,13 +347,13 @@ mod tests {
     #[test]
     fn a_position_gives_the_same_number_alone_and_in_a_fill() {
         // Alone it comes from a block of our own, in a long fill from the reference generator.
-        let dice = Dice::new(7, 3);
+        let random = RandomSource::new(7, 3);
         let (subject, group) = (Key::of("gardens"), Key::of("partners"));
-        let mut stream = dice.stream(Purpose::Reading, subject, group, 0);
+        let mut stream = random.stream(Purpose::Reading, subject, group, 0);
         let mut filled = [0.0; 100];
-        dice.fill(Purpose::Reading, subject, group, &mut filled);
+        random.fill(Purpose::Reading, subject, group, &mut filled);
         for (position, filled) in (0..).zip(filled) {
-            let alone = dice.uniform(Purpose::Reading, subject, group, position);
+            let alone = random.uniform(Purpose::Reading, subject, group, position);
             assert_eq!((stream.uniform().to_bits(), filled.to_bits()), (alone.to_bits(), alone.to_bits()));
         }
         let mut rest = [0.0; 50];
@@ -359,14 +363,14 @@ mod tests {
         assert_eq!(rest.map(f64::to_bits), std::array::from_fn(|n| filled[11 + n].to_bits()));
         assert_eq!(stream.uniform().to_bits(), filled[61].to_bits());
         stream.seek(41);
-        assert_eq!(stream.uniform().to_bits(), dice.uniform(Purpose::Reading, subject, group, 41).to_bits());
+        assert_eq!(stream.uniform().to_bits(), random.uniform(Purpose::Reading, subject, group, 41).to_bits());
     }
 
     #[test]
     fn a_block_without_vector_instructions_matches_the_reference_generator() {
         // The counter crosses into its upper half.
         let first = (1 << 32) - 2;
-        let mut stream = Dice::new(7, 3).stream(Purpose::Reading, Key::of("gardens"), Key::NONE, first * BLOCK);
+        let mut stream = RandomSource::new(7, 3).stream(Purpose::Reading, Key::of("gardens"), Key::NONE, first * BLOCK);
         let blocks: Vec<u64> = (first..first + 4).flat_map(|at| chacha_block::block(&stream.key, at, stream.nonce)).collect();
         let mut filled = [0.0; 32];
         stream.fill(&mut filled);
@@ -376,7 +380,7 @@ mod tests {
     #[test]
     fn every_part_of_the_address_counts() {
         let address = |seed, replicate, purpose, subject: &str, group: &str, position| {
-            Dice::new(seed, replicate).uniform(purpose, Key::of(subject), Key::of(group), position).to_bits()
+            RandomSource::new(seed, replicate).uniform(purpose, Key::of(subject), Key::of(group), position).to_bits()
         };
         let here = address(1, 2, Purpose::Cost, "a", "b", 5);
         for elsewhere in [
@@ -395,15 +399,15 @@ mod tests {
 
     #[test]
     fn zero_and_the_largest_seed_are_seeds_like_any_other() {
-        let first = |seed| Dice::new(seed, 0).uniform(Purpose::Gap, Key::NONE, Key::NONE, 0).to_bits();
+        let first = |seed| RandomSource::new(seed, 0).uniform(Purpose::Gap, Key::NONE, Key::NONE, 0).to_bits();
         assert!(first(0) != first(u64::MAX) && first(0) != first(1) && first(u64::MAX) != first(u64::MAX - 1));
     }
 
     #[test]
     fn numbers_of_neighbouring_addresses_are_independent() {
         // One number from each of 40 000 streams: mean, variance and lag-one correlation within five standard errors.
-        let dice = Dice::new(0, 0);
-        let draws: Vec<f64> = (0..40_000).map(|n| dice.normal(Purpose::Judgement, Key::of("s").nth(n), Key::NONE, 0)).collect();
+        let random = RandomSource::new(0, 0);
+        let draws: Vec<f64> = (0..40_000).map(|n| random.normal(Purpose::Judgement, Key::of("s").nth(n), Key::NONE, 0)).collect();
         let n = draws.len() as f64;
         let mean = draws.iter().sum::<f64>() / n;
         let variance = draws.iter().map(|x| x * x).sum::<f64>() / n - mean * mean;
@@ -417,7 +421,7 @@ mod tests {
     #[test]
     fn uniforms_stay_strictly_between_zero_and_one() {
         assert!(to_open_unit_interval(0) > 0.0 && to_open_unit_interval(u64::MAX) < 1.0);
-        let mut stream = Dice::new(1, 1).stream(Purpose::Merit, Key::NONE, Key::NONE, 0);
+        let mut stream = RandomSource::new(1, 1).stream(Purpose::Merit, Key::NONE, Key::NONE, 0);
         assert!((0..100_000).all(|_| {
             let u = stream.uniform();
             u > 0.0 && u < 1.0
