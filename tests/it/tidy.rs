@@ -44,7 +44,7 @@ fn forbid(folder: &str, words: &[&str]) {
 
 /// That rules and power see no organisation, no world and no agents the compiler says: they are in a crate below.
 #[test]
-fn rules_roll_no_dice_and_nor_they_nor_power_do_io() {
+fn rules_draw_no_random_numbers_and_neither_they_nor_power_do_io() {
     forbid("src/base/rules", &["random", "std::fs", "std::io", "println!"]);
     forbid("src/base/power", &["std::fs", "std::io", "println!"]);
 }
@@ -139,14 +139,14 @@ fn files_are_short() {
     assert!(long.is_empty(), "split by idea: {long:#?}");
 }
 
-/// Between crates the compiler refuses a circle. Within one, modules are taken away that name none of those left, until none is left.
+/// Between crates the compiler refuses a cycle. Within one, modules are taken away that name none of those left, until none is left.
 #[test]
-fn the_modules_of_a_room_form_no_circle() {
-    for room in ["src/base", "src/engine", "src/model", "src/parser", "src/records", "src/study", "src/workbench"] {
+fn the_modules_of_a_crate_form_no_cycle() {
+    for folder in ["src/base", "src/engine", "src/model", "src/parser", "src/records", "src/study", "src/workbench"] {
         let mut names: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
         let first_word = |text: &str| text.chars().take_while(|c| c.is_alphanumeric() || *c == '_').collect::<String>();
-        for path in sources(room) {
-            let module = first_word(&path.strip_prefix(room).expect("it lies in the room").to_string_lossy());
+        for path in sources(folder) {
+            let module = first_word(&path.strip_prefix(folder).expect("it lies in the crate").to_string_lossy());
             let code = code(&path).join(" ");
             let others: Vec<String> = code.split("crate::").skip(1).map(first_word).filter(|other| *other != module).collect();
             names.entry(module).or_default().extend(others);
@@ -154,6 +154,6 @@ fn the_modules_of_a_room_form_no_circle() {
         while let Some(lowest) = names.keys().find(|module| !names[*module].iter().any(|other| names.contains_key(other))) {
             names.remove(&lowest.clone());
         }
-        assert!(names.is_empty(), "a circle in {room} is among {names:#?}");
+        assert!(names.is_empty(), "a cycle in {folder} is among {names:#?}");
     }
 }
